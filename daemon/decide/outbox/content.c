@@ -3,6 +3,7 @@
 #include "deliver/link.h"
 #include "outbox/outbox.h"
 #include "outbox/recipient.h"
+#include "outbox/rejected_words.h"
 #include "outbox/state.h"
 #include "roster/person_label.h"
 #include "stats/ledger.h"
@@ -147,14 +148,32 @@ static Text note_without_quotation(const Delivery *d, Text quoted, bool is_team)
                                              text_from(phrase(delivery_language(d), instead)));
 }
 
+static bool note_may_quote(const Delivery *d)
+{
+        if (!d->note.data || delivery_is_of_step(d))
+                return false;
+        return message_has(d->message, KIND_SHOWS_NOTE) && d->message != MESSAGE_ANSWER && d->message != MESSAGE_SHIFT;
+}
+
+/* Removes what a mail server's filter may have objected to. The contact details stay, so that the reader can call. */
+static void rejected_quotations_remove(const Subject *s, Delivery *d, About *about)
+{
+        Occasion *occasion = &about->occasion;
+        if (note_may_quote(d))
+                d->note = note_without_quotation(d, occasion->note, false);
+        d->merged_notes = TEXT_NONE;
+        if (about->next_steps.data)
+                about->next_steps = s->unquoted_next_steps;
+        occasion->note = occasion->message = occasion->excerpt = TEXT_NONE;
+        rejected_words_remove(d, about);
+}
+
 /* Removes what recipient_quoting() does not allow. */
 static void quotations_remove(const Subject *s, Delivery *d, About *about, Quoting quoting)
 {
         Occasion *occasion = &about->occasion;
         const bool is_team = quoting == QUOTING_WITHOUT_NOTES || quoting == QUOTING_WITHOUT_MESSAGES;
-        const bool note_may_quote =
-                message_has(d->message, KIND_SHOWS_NOTE) && d->message != MESSAGE_ANSWER && d->message != MESSAGE_SHIFT;
-        const bool has_note = d->note.data && !delivery_is_of_step(d) && note_may_quote;
+        const bool has_note = note_may_quote(d);
         const bool is_no = occasion->is_from_customer && occasion->kind == EVENT_REJECT;
         if (has_note && is_no && quoting == QUOTING_WITHOUT_MESSAGES)
                 d->note = text_from(
@@ -263,6 +282,8 @@ Delivery *outbox_prepare(const Txn *tx, const Subject *s, const Case *c, const D
         const Quoting quoting = c ? recipient_quoting(tx, s, c, row) : QUOTING_ALL;
         if (quoting != QUOTING_ALL)
                 quotations_remove(s, d, about, quoting);
+        if (row->obstacle == OBSTACLE_CONTENT && !s->list) /* A list passes it on to its entries. */
+                rejected_quotations_remove(s, d, about);
         return d;
 }
 
@@ -296,6 +317,7 @@ void outbox_send(Txn *tx, const Subject *s, const Case *c, const Delivery *row)
 {
         Delivery *d = outbox_prepare(tx, s, c, row);
         Arena *memory = arena_ref(s->memory);
+        d->timeout = channels_timeout(tx->channels, d->about->channel);
         (void)config_ref(tx->config); /* delivery_free() releases both references. */
         tx->batch->result.delivery_count++;
         tx->batch->result.delivery_bytes += arena_weigh(memory);

@@ -13,6 +13,7 @@
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
 #include "outbox/recipient.h"
+#include "outbox/rejected_words.h"
 #include "outbox/resend.h"
 #include "outbox/state.h"
 #include "outbox/sync.h"
@@ -147,6 +148,10 @@ static int team_channel_quotations_record(Txn *tx, const Delivery *sent)
 
 static int acceptance_record(Txn *tx, Delivery *row, const Delivery *sent)
 {
+        const bool is_whole = sent->obstacle != OBSTACLE_CONTENT;
+        if (!is_whole)
+                row->detail = arena_join(tx->arena, row->detail,
+                                         TEXT("; sent without the customer's words, after a rejection"));
         delivery_end(row, DELIVERY_ACCEPTED, tx->now);
         int r = store_delivery_save(tx->store, row);
         if (r >= 0)
@@ -161,7 +166,7 @@ static int acceptance_record(Txn *tx, Delivery *row, const Delivery *sent)
                 r = outbox_edit_late(tx, sent, row);
         const bool is_late = cluster_is_late(tx->writer->cluster, row->row);
         const bool has_other_channels = sent->about->reader && sent->about->reader->channel_count > 1;
-        if (r >= 0 && (sent->was_kept || is_late) && has_other_channels) {
+        if (r >= 0 && (sent->was_kept || is_late) && has_other_channels && is_whole) {
                 const MessageKey key = { sent->row, sent->epoch, sent->rung, sent->occurrence, sent->recipient };
                 r = store_delivery_drop_others(tx->store, row, tx->now);
                 if (r >= 0)
@@ -248,14 +253,13 @@ static int fallback_start_and_report(Txn *tx, Delivery *row, bool is_of_target, 
         if (r < 0)
                 return r;
         if (channel_is_blocked_by_auth_or_quota(tx, row))
-                r = delivery_problem_report(
-                        tx, row, true, arena_join(tx->arena, TEXT("it is blocked: "), words));
+                r = delivery_problem_report(tx, row, true, arena_join(tx->arena, TEXT("it is blocked: "), words));
         else if (tried.us < SPAN_MINUTE.us && row->fate.is_rejection)
                 r = failure_report(tx, row, is_of_target);
         else
                 r = delivery_problem_report(tx, row, is_of_target,
-                                            arena_textf(tx->arena, "it has not worked for %lld minutes: " TEXT_F,
-                                                        (long long)(tried.us / SPAN_MINUTE.us), TEXT_ARG(words)));
+                                            arena_join(tx->arena, TEXT("it has not worked for "),
+                                                       outage_duration_text(tx->arena, tried), TEXT(": "), words));
         return r < 0 ? r : result_propagate(tx, row);
 }
 
@@ -395,12 +399,27 @@ static int uncertain_message_drop(Txn *tx, Delivery *row)
         return r < 0 ? r : failure_report(tx, row, true);
 }
 
-static int failed_attempt_record(Txn *tx, Delivery *row, const Channel *channel)
+/* The next channel does not wait for the result, because it can carry the whole message. */
+static int retry_without_customer_words(Txn *tx, Delivery *row)
 {
+        const int r = !row->fell_over && outbox_next_channel(tx, row) ? fallback_enqueue(tx, row) : 0;
+        if (r < 0)
+                return r;
+        row->obstacle = OBSTACLE_CONTENT;
+        row->next_at = tx->now;
+        channels_expect(tx->channels, row->channel, row->next_at);
+        return store_delivery_save(tx->store, row);
+}
+
+static int failed_attempt_record(Txn *tx, Delivery *row, const Delivery *sent)
+{
+        const Channel *channel = sent->about->channel;
         bool has_ended;
         int r = delivery_has_ended(tx, row, &has_ended);
         if (r < 0)
                 return r;
+        if (!has_ended && rejected_words_may_be_cause(sent))
+                return retry_without_customer_words(tx, row);
         if (is_for_customer(row->message) && row->fate.blame != BLAME_UNKNOWN)
                 return customer_refusal_retry_or_bounce(tx, row, channel, has_ended);
         if (customer_may_have_message_twice(row))
@@ -498,7 +517,7 @@ int outbox_record_result(Txn *tx, const Delivery *sent)
         if (r < 0)
                 return r;
         return sent->fate.kind == FATE_ACCEPTED ? acceptance_record(tx, &row, sent)
-                                                : failed_attempt_record(tx, &row, sent->about->channel);
+                                                : failed_attempt_record(tx, &row, sent);
 }
 
 /* The message fails, and falls back on the recipient's next channel. */

@@ -472,6 +472,7 @@ static Text mail_judge(const Reply *a, const Channel *channel, Arena *arena, Fat
                 scope_apply(refusal_of_smtp(a, code, arena), result);
         if (result->kind != FATE_ACCEPTED && !result->is_of_target)
                 mail_blame_apply(a, code, arena, result);
+        result->is_of_content = result->kind == FATE_PERMANENT && a->is_of_content;
         words_keep(result->said, line);
         return arena_textf(arena, "SMTP %d%s" TEXT_F "%s%s%s", a->status, code.len > 0 ? " " : "", TEXT_ARG(code),
                            words[0] ? ": " : "", words,
@@ -506,6 +507,7 @@ void answer_judge(const Reply *answer, const Channel *channel, WallTime now, Are
                 bool is_ours = answer->fault == FAULT_URL || answer->fault == FAULT_PRIVATE;
                 ret->kind = is_ours ? FATE_PERMANENT : FATE_TEMPORARY;
                 ret->is_blocking = credential_fails(answer);
+                ret->has_timed_out = answer->fault == FAULT_TIMEOUT && answer->was_sent;
                 ret->is_ambiguous = answer->was_sent || answer->is_of_recipient;
                 detail = fault_words(answer, channel, arena);
         } else if (channel->is_smtp) {

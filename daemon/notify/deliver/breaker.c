@@ -8,6 +8,7 @@ enum {
         HOST_FAILURES_MAX = 4,
         RECIPIENT_NOTICES_MAX = 2, /* with more failing recipients, operators get one notice about the channel */
         OLDEST_PROBES_MAX = 4,
+        TIMEOUT_SECONDS_MAX = 120, /* to which a default timeout grows */
         LOGGED_MAX = 2, /* failures of a channel */
 };
 
@@ -125,8 +126,17 @@ static void lane_deferred(Way *lane, WallTime now)
         lane->has_retries = true;
 }
 
+/* Attempts that time out together had the same timeout, so they double it only once. */
+static void lane_extend_timeout(Way *lane, const Delivery *d)
+{
+        const int64_t doubled = MIN_OF(2 * d->timeout.us, span_times(SPAN_SECOND, TIMEOUT_SECONDS_MAX).us);
+        lane->timeout.us = MAX_OF(lane->timeout.us, doubled);
+}
+
 static void lane_learn(Channels *t, Way *lane, const Delivery *d, WallTime now)
 {
+        if (d->fate.has_timed_out)
+                lane_extend_timeout(lane, d);
         if (lane->rate.capacity > 0 && (d->fate.kind == FATE_ACCEPTED || d->fate.is_unknown)) {
                 rate_record(&lane->rate, now);
                 lane->rate_count++;
@@ -300,6 +310,15 @@ bool channels_is_blocked(Channels *table, Text channel)
 {
         CLEANUP(channels_unlock) Channels *t = channels_lock(table);
         return way_named(t, channel)->is_blocked;
+}
+
+Span channels_timeout(Channels *table, const Channel *channel)
+{
+        if (channel->states_timeout)
+                return channel->timeout;
+
+        CLEANUP(channels_unlock) Channels *t = channels_lock(table);
+        return (Span){ MAX_OF(channel->timeout.us, way_of(t, channel)->timeout.us) };
 }
 
 void channels_probe_now(Channels *table, Text channel)

@@ -77,7 +77,9 @@ static void address_learn(Notifier *n, Delivery *d, Text body)
 static void exchange_start(Notifier *n, Delivery *d, WallTime now)
 {
         const ChannelDriver *driver = d->about->channel->driver;
-        Exchange *x = transport_open(n->transport, d->about->channel);
+        Channel channel = *d->about->channel;
+        channel.timeout.us = MAX_OF(channel.timeout.us, d->timeout.us);
+        Exchange *x = transport_open(n->transport, &channel);
         x->userdata = d;
         x->now = now;
         x->is_question = needs_address(n, d);

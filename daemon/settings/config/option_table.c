@@ -497,11 +497,11 @@ const Option OPTIONS[] = {
           .sentence = "rate limit for overdue reminders and escalations, as after an outage; alerts and punctual "
                       "notifications bypass it" },
         { "channel.timeout", OPTION_SPAN, .min = 1, .max = 300, .fallback = "\"15 seconds\"",
-          .sentence = "timeout of one delivery attempt" },
+          .sentence = "timeout of one delivery attempt; unless it is set, it doubles after a missing reply, up to 2 minutes" },
         { "channel.patience", OPTION_SPAN, .min = 1, .max = 7 * 86400, .fallback = "\"10 minutes\"",
           .sentence = "fallback timeout: how long a delivery may fail before the next channel is tried", .also = "fallback" },
         { "channel.give_up", OPTION_SPAN, .min = 60, .max = 30 * 86400, .fallback = "\"24 hours\"",
-          .sentence = "how long a delivery is retried in total" },
+          .sentence = "how long a delivery is retried; if it is set, messages that failed in an outage are not sent again afterwards" },
 
         { "policy", OPTION_GROUPS, "policy",
           .sentence = "escalation policy: a response deadline, and who is notified when", .also = "escalation" },

@@ -390,8 +390,8 @@ STATEMENT(SQL_DELIVERIES_AWAITING_RESEND, SCAN,
 
 int store_deliveries_awaiting_resend(Store *store, int64_t after_row, size_t limit, Arena *arena, Delivery **ret_rows)
 {
-        return rows_find(store->db, &SQL_DELIVERIES_AWAITING_RESEND, VALUES(V_INTEGER(after_row), V_LIMIT(limit)), arena,
-                         ret_rows);
+        return rows_find(store->db, &SQL_DELIVERIES_AWAITING_RESEND, VALUES(V_INTEGER(after_row), V_LIMIT(limit)),
+                         arena, ret_rows);
 }
 
 STATEMENT(SQL_CHANNEL_HAS_PROBE, SCAN,

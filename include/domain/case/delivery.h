@@ -90,6 +90,8 @@ typedef struct Fate {
         bool is_blocking;  /* temporary, but a credential or quota blocks the whole channel: fall back without waiting */
         bool is_ambiguous; /* the receiver was reached, and may be failing only for this recipient or message */
         bool is_rejection; /* temporary, but possibly final, as HTTP 404: fall back without waiting, and retry soon */
+        bool is_of_content; /* permanent: a mail server has rejected the message after reading it */
+        bool has_timed_out; /* The request was sent, but its reply did not come within the timeout. */
         bool is_page;      /* accepted, but with an HTML page, as from a sign-in proxy */
         Blame blame;
         WallTime shared_since; /* accepted: this ends a run of failures that its recipient has shared with others since then */
@@ -116,6 +118,7 @@ typedef enum Obstacle {
         OBSTACLE_OUTAGE, /* It has failed in an outage, and will be resent: see outbox/resend.h. */
         OBSTACLE_RESENT, /* It has been queued again after that. */
         OBSTACLE_ALERT,  /* It waits, or has waited, for the owner's alert: see outbox/alert_wait.h. */
+        OBSTACLE_CONTENT, /* The mail server has rejected its text: see outbox/rejected_words.h. */
         OBSTACLE_MAX,
 } Obstacle;
 
@@ -167,6 +170,7 @@ struct Delivery {
         /* on its way */
         CaseId id; /* UUID, version 8, from its key: constant over retries and restored backups */
         const About *about;
+        Span timeout; /* of this attempt; 0: the channel's */
         Text address; /* the reader's at the receiver, where that has to be asked for it */
         Text merged_notes; /* a summary line: those of the case's other entries */
         Arena *memory;

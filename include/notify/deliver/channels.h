@@ -85,6 +85,9 @@ void channels_look_again(Channels *table);
 bool channels_has_room(Channels *table, Text channel, WallTime now);
 /* A rejected credential or an exhausted quota blocks the channel: its messages fall back without waiting. */
 bool channels_is_blocked(Channels *table, Text channel);
+/* Returns the timeout of the channel's next attempt. Each late reply makes the receiver get a message twice, so a
+ * default timeout doubles then, up to two minutes, and stays until the process ends. */
+Span channels_timeout(Channels *table, const Channel *channel);
 /* An operator believes that the channel works again: probe it without further delay. */
 void channels_probe_now(Channels *table, Text channel);
 /* The loop gets one more. */

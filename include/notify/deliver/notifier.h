@@ -1,6 +1,6 @@
 /* notifier.h - sends deliveries: webhook, chats and pagers, e-mail, over connections of its own on the loop.
  * Owns:    the transport; a delivery stays the caller's until its fate is known.
- * Units:   durations in Span; the timeout of a send is its channel's.
+ * Units:   durations in Span; the timeout of a send is its channel's, unless the delivery has a longer one.
  * Errors:  what goes wrong is a Fate. notifier_free() drops what is under way without calling `done`.
  * Called:  from the loop thread only. */
 #pragma once

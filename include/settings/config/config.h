@@ -95,6 +95,7 @@ typedef struct Channel {
         int in_flight;
         int late_per_second; /* reminders and escalations after an outage */
         Span timeout;
+        bool states_timeout; /* That is not the default, so it never grows: see channels_timeout(). */
         Span patience; /* how long a temporary failure may last before the person's next channel is tried */
         Span give_up;  /* how long it is retried at all */
         bool states_give_up; /* That is not the default, so a failed message is not resent after the outage. */

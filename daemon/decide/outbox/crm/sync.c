@@ -246,8 +246,8 @@ int sync_dispatch(Txn *tx, Delivery *row)
                 return outbox_drop(tx, row, TEXT("not sent: the channel gets each change through sync"));
 
         /* A process that was killed may have left a request with the receiver, which must not arrive after a newer one. */
-        const WallTime over_at =
-                wall_add(wall_add(tx->now, channel->timeout), span_times(SPAN_SECOND, QUEUE_SECONDS_MAX));
+        const Span timeout = channels_timeout(tx->channels, channel);
+        const WallTime over_at = wall_add(wall_add(tx->now, timeout), span_times(SPAN_SECOND, QUEUE_SECONDS_MAX));
         if (wall_before(tx->now, row->busy_until)) {
                 row->busy_until = wall_earlier(row->busy_until, over_at); /* the clock may have been set back */
                 row->next_at = row->busy_until;

@@ -85,6 +85,8 @@ static int list_send(Txn *tx, const Delivery *list, const ListHead *head, Arena 
         for (int i = 0; i < head->count; i++) {
                 Delivery row = head->rows[i];
                 row.channel = list->channel;
+                if (list->obstacle == OBSTACLE_CONTENT)
+                        row.obstacle = OBSTACLE_CONTENT;
                 shown[i] = outbox_prepare(tx, &head->subjects[i], subject_case(&head->subjects[i]), &row);
         }
         if (head->summary.lines > 0)

@@ -145,7 +145,8 @@ int miss_context_describe(Txn *tx, Subject *s, const Person *reader)
                 contexts[i] = work_explain(tx, s, &work.items[i], reader, history);
         s->occasion.missed_work = contexts;
         s->occasion.missed_call = work_explain(tx, s, NULL, reader, history);
-        if (s->occasion.missed_call.reason != MISS_UNEXPLAINED || !work_or_first_contact_is_overdue(&s->c, NULL, tx->now))
+        if (s->occasion.missed_call.reason != MISS_UNEXPLAINED ||
+            !work_or_first_contact_is_overdue(&s->c, NULL, tx->now))
                 return 0;
 
         const int r = alert_was_delayed(tx, s);

@@ -160,6 +160,7 @@ static void channel_read(Loader *l, Setting *group, Channel *channel)
                 .in_flight = (int)setting_integer(group, "in_flight"),
                 .late_per_second = (int)setting_integer(group, "late_per_second"),
                 .timeout = setting_span(group, "timeout"),
+                .states_timeout = setting_is_stated(group, "timeout"),
                 .patience = setting_span(group, "patience"),
                 .give_up = setting_span(group, "give_up"),
                 .states_give_up = setting_is_stated(group, "give_up"),
