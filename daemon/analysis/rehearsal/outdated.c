@@ -406,6 +406,27 @@ static bool has_delivery(const Situation *s, bool (*matches)(const Txn *tx, cons
         return false;
 }
 
+static bool is_held_up_by_outage(const Txn *tx UNUSED, const Delivery *row)
+{
+        return delivery_is_held_up_by_outage(row);
+}
+
+/* A resent message also keeps its channel paused, which can delay the messages of any case. */
+static bool scenario_has_long_outage(const Situation *s)
+{
+        return has_delivery(&(Situation){ s->w, &(ToldEntry){ 0 } }, is_held_up_by_outage);
+}
+
+static bool is_undelivered_alert(const Txn *tx UNUSED, const Delivery *row)
+{
+        return is_owner_alert(row->message, row->why) && row->fell_over && row->state != DELIVERY_ACCEPTED;
+}
+
+static bool has_late_alert(const Situation *s)
+{
+        return has_failed_alert(s) || has_delivery(s, is_undelivered_alert);
+}
+
 static bool is_readdressed(const Txn *tx, const Delivery *row)
 {
         if (row->instead_of.data &&
@@ -824,6 +845,8 @@ static const BehaviourChange CHANGES[] = {
         { "0.7.0", ADDED | DROPPED | FIELD | DIVERGES, "reopened|" ESCALATION "|owner", is_reopened_with_group_member, "a leaver's reopened case follows their group's assign setting" },
         { "0.7.0", ADDED, "note", has_request_for_substitute, SUBSTITUTE_ANSWERS },
         { "0.7.0", REWORDED, "lost", customer_wants_answer_or_rejects, "the notice of a loss quotes the customer's message" },
+        { "0.7.0", MOVED | DROPPED | LISTED | REWORDED | CASELESS, "*", scenario_has_long_outage, "messages that an outage has failed are sent again, and escalations wait for the alert" },
+        { "0.7.0", MOVED | DROPPED | REWORDED | FIELD, ESCALATION "|alert-failed|list|level|due|held", has_late_alert, "least_notice counts from the first message that reaches the owner" },
 };
 static const BehaviourChange HELP = { "0.7.0", .applies = has_request_for_substitute, .text = SUBSTITUTE_ANSWERS };
 static const BehaviourChange QUEUE = { "0.4.0", .text = "the work queue has another order, and more kinds of work" };

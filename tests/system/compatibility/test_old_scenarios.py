@@ -239,6 +239,7 @@ ILL = 'ben appoints due="{}"\nben is away until Wed 00:00 from="Tue 00:00"\nat T
 CLOSED = "{0} contacts by phone: spoke\n{0} closes as recovered\n"
 REJECTED = "anything may happen\ncustomer rejects\nat Mon 10:00\nexpect {} gets outcome-questioned"
 PROMISED = BENS + 'ben contacts by phone: spoke\nben promises note=part due="2026-12-04 10:00"\n'
+OUTAGE = "at Tue 2026-11-17 10:00 Europe/London\ndeliveries to mail fail temporarily\nanswer r-1 customer=c-1 territory=UKI nps=2\n"
 
 
 @pytest.mark.parametrize(("outdated", "mistake"), [
@@ -253,7 +254,9 @@ PROMISED = BENS + 'ben contacts by phone: spoke\nben promises note=part due="202
      RUIS + 'rui escalates note=help\nexpect mia gets help-needed\nexpect the queue of mia is "empty"'),
     (PROMISED + "ben keeps\nexpect case 1 resolve_by is Mon 2026-11-23 10:00",
      PROMISED + "ben declines note=no\nanything may happen\nexpect case 1 resolve_by is Fri 2026-12-04 10:00"),
-], ids=["former owner", "appointment", "reopening", "manager's day off", "request for help", "kept commitment"])
+    (OUTAGE + "at Thu 10:00\ndeliveries to mail are accepted again\nat 10:30\nexpect ben gets reminder\nanything may happen",
+     OUTAGE + "at 10:05\ndeliveries to mail are accepted again\nat 10:30\nexpect ben gets reminder\nanything may happen"),
+], ids=["former owner", "appointment", "reopening", "manager's day off", "request for help", "kept commitment", "outage"])
 def test_the_changes_to_cover_and_deadlines_excuse_only_themselves(outdated: str, mistake: str) -> None:
     stories = [f"release 0.7.0\n{outdated}", f"release 0.8.0\n{outdated}", f"release 0.7.0\n{mistake}"]
     files = settings_of(recordings()["f61a283a"]["part-time"]) | {f"stories.d/{i}.scn": text for i, text in enumerate(stories)}
