@@ -146,7 +146,8 @@ def test_a_configuration_is_checked_deployed_and_rolled_back_with_git(env: Env):
         company.sh("cd /srv/clone; git commit -am Change; git push")
 
     def check_in_ci():
-        return machine.run("unshare", "--net", "su", "-s", "/bin/sh", "nobody", "-c", "cd /srv/clone; " + blocks("Check a change in CI")[0])
+        script = "PATH=/usr/bin:/bin; cd /srv/clone; " + blocks("Check a change in CI")[0]
+        return machine.run("unshare", "--net", "su", "-s", "/bin/sh", "nobody", "-c", script)
 
     push("channels = ( {", 'holidays = [ "holidays/us.ics" ];\nchannels = ( { name = "chat"; type = "slack"; shared = true; '
          'private_network = true; plain_http = true; url = { credential = "chat-url"; }; }, {')
@@ -254,6 +255,7 @@ def test_the_passwords_for_kafka_and_mail_rotate_without_a_restart(env: Env):
     assert not company.mails("ana")
     assert "accepts the login" in company.run(rotate, "new-password").stdout
     company.await_alert("Marta")
+    eventually(lambda: company.run("closedloopctl doctor").returncode == 0, "the earlier failure is over")
     assert company.machine.show("MainPID") == pid and company.ctl("status")["restart_needed"] == []
 
 
@@ -289,8 +291,7 @@ def test_a_survey_is_added_and_a_release_is_rolled_back(env: Env):
     assert 'no rule reads a score of source "renewal" (nps)' in company.sh("closedloopctl reload --plan")
     company.sh("mv /root/renewal.conf /etc/closedloop/rules.d")
     said = company.sh(try_and_reload)
-    assert "renewal-detractor" in said and "warning" not in said, said
-    company.await_reading()
+    assert re.search("verdict +call", said) and "warning" not in said, said
     company.kafka.produce(topic, [response("Omar", 2)])
     company.await_alert("Omar")
 
