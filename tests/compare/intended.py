@@ -491,3 +491,40 @@ def summary_drops_obsolete_line(difference):
     sent_at = round(datetime.fromisoformat(old["at"]).timestamp() * 1_000_000)
     return any((row.get("detail"), row["recipient"], row.get("ended_at")) == (OBSOLETE_LINE, old["to"], sent_at)
                for row in rows_of(difference, "delivery"))
+
+
+# ---- Outages
+
+OBSTACLES_OF_OUTAGE = (4, 5, 6)
+
+
+def is_operator_text(difference, pattern):
+    """Whether the difference lies in a notice to operators, as sent or stored, that matches the pattern."""
+    is_text = re.search(r"(^|\.)(title|body|payload|note|detail)\b", difference.path)
+    is_same_record = difference.old and difference.new
+    return is_text and is_same_record and re.search(pattern, json.dumps(difference.new))
+
+
+@intended()
+def notice_explains_resending(difference):
+    """A notice of a failing channel says what becomes of its messages, and gives long outages in hours or days."""
+    return is_operator_text(difference, r"A message fails after channel\.give_up|(works again after|has not worked for) \d+ (h|day)")
+
+
+@intended()
+def clock_notice_omits_uptime(difference):
+    """The distance of a clock that is behind no longer includes the machine's uptime."""
+    return is_operator_text(difference, "before the newest time in the")
+
+
+@intended()
+def digest_says_if_it_is_incomplete(difference):
+    """The JSON of a digest has the new member `incomplete`."""
+    return difference.path.endswith(".incomplete") and (difference.before, difference.after) == (ABSENT, False)
+
+
+@intended(diverges=True)
+def outage_delays_messages(difference):
+    """Messages that an outage has failed are sent again, and steps that are caught in it wait for the owner's alert."""
+    has_begun = any(re.match(r"deliveries to \S+ (fail temporarily|get no answer)|instance \d+ reaches no", line) for line in difference.history)
+    return has_begun and any(row["obstacle"] in OBSTACLES_OF_OUTAGE for row in rows_of(difference, "delivery"))
