@@ -29,11 +29,15 @@ static void grant_set(size_t bytes)
         bound.granted_bytes = bytes;
 }
 
+size_t memory_reserve(void)
+{
+        return (size_t)memory_share(24, 4 << 20, 64 << 20);
+}
+
 bool memory_fits_with_threads(size_t bytes, int threads, size_t freed_bytes)
 {
-        const size_t reserve = (size_t)memory_share(24, 4 << 20, 64 << 20);
         const size_t granted_to_others = atomic_load(&all_granted_bytes) - bound.granted_bytes;
-        const size_t needed = bytes + reserve + granted_to_others;
+        const size_t needed = bytes + memory_reserve() + granted_to_others;
         if (memory_available_with_threads(threads, freed_bytes) >= needed)
                 return true;
 

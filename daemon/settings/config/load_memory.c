@@ -1,6 +1,8 @@
 /* load_memory.c - finds the file that is to blame when a configuration does not fit into the memory limit, and checks
  * that one which does fit leaves room to run it. What a file costs depends on its content and its faults, so the memory
  * is measured during the load, and not estimated from the file's size. */
+#include <stdatomic.h>
+
 #include "base/memory.h"
 #include "base/memory_bound.h"
 #include "config/leave_calendar.h"
@@ -9,6 +11,7 @@
 enum {
         SERVICE_THREADS = 9,             /* The threads of an idle daemon, including librdkafka's. */
         SERVICE_START_BYTES = 12 << 20,  /* What such a daemon allocates after the load. */
+        RESTART_MARGIN_BYTES = 3 << 20,  /* By this much the next start may differ from the last. */
         SMALL_CONFIG_BYTES = 3 << 20,    /* A smaller configuration is never the cause of a memory shortage. */
         KNOWN_PEOPLE_COPIES = 6,         /* Copies of Config.known_people while the database stores or compares it. */
         EDITION_COPIES = 3,              /* Copies of the shared files on their way to PostgreSQL. */
@@ -141,24 +144,37 @@ static size_t growth(size_t before, size_t after)
         return after > before ? after - before : 0;
 }
 
-/* Returns what the service will allocate for this configuration, beyond what it holds for the running one. */
-static size_t service_bytes(const Loader *l)
+/* Returns what the service will allocate for a configuration, beyond what it holds for `running`, which may be NULL. */
+static size_t service_bytes(const Config *config, const Config *running)
 {
-        static const Config NONE;
-        const Config *config = l->config, *running = is_reload(l) ? l->purpose.running : &NONE;
+        const size_t new_absences = growth(running ? running->absences.count : 0, config->absences.count);
         return KNOWN_PEOPLE_COPIES * config->known_people.len + EDITION_COPIES * config->edition.files.len +
-               SOURCE_SERVICE_BYTES * config->source_count +
-               ABSENCE_SERVICE_BYTES * growth(running->absences.count, config->absences.count);
+               SOURCE_SERVICE_BYTES * config->source_count + ABSENCE_SERVICE_BYTES * new_absences;
+}
+
+/* What this process had available for its configuration and the service when it started; 0: it has not started. */
+static atomic_size_t start_room_bytes;
+
+/* Otherwise a reload could accept files that keep the daemon down after its next restart. */
+static bool restart_would_fit(const Loader *l)
+{
+        const size_t room = atomic_load(&start_room_bytes);
+        const size_t needed = arena_bytes(l->arena) + service_bytes(l->config, NULL) + SERVICE_START_BYTES;
+        return room == 0 || needed + memory_reserve() + RESTART_MARGIN_BYTES <= room;
 }
 
 bool loader_leaves_room(Loader *l)
 {
+        const size_t held = arena_bytes(l->arena), freed = arena_bytes(l->scratch);
+        const size_t needed = service_bytes(l->config, is_reload(l) ? l->purpose.running : NULL);
         for (const Setting *source = l->tree->sections[SECTION_SOURCE]->first; source; source = source->next)
                 cost_add(l, source->file, SOURCE_SERVICE_BYTES);
-        const size_t needed = service_bytes(l);
-        if (arena_bytes(l->arena) + needed < SMALL_CONFIG_BYTES)
+        if (l->purpose.is_start && atomic_load(&start_room_bytes) == 0)
+                atomic_store(&start_room_bytes, memory_available_with_threads(SERVICE_THREADS, held + freed));
+
+        if (held + needed < SMALL_CONFIG_BYTES)
                 return true;
-        if (is_reload(l))
-                return memory_fits_with_threads(needed, 0, arena_bytes(l->scratch));
-        return memory_fits_with_threads(needed + SERVICE_START_BYTES, SERVICE_THREADS, arena_bytes(l->scratch));
+        if (!is_reload(l))
+                return memory_fits_with_threads(needed + SERVICE_START_BYTES, SERVICE_THREADS, freed);
+        return memory_fits_with_threads(needed, 0, freed) && restart_would_fit(l);
 }

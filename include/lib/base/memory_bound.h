@@ -19,7 +19,9 @@ void memory_bound_request(size_t bytes);
 /* Returns the bytes that this thread's bound has been asked for since the last call, including a refused request. */
 size_t memory_bound_take_requested(void);
 
-/* Returns whether so much can be allocated, leaving a reserve for the responses that arrive meanwhile. */
+/* Returns what is kept free for the responses that arrive meanwhile. */
+size_t memory_reserve(void);
+/* Returns whether so much can be allocated, leaving the reserve. */
 bool memory_fits(size_t bytes);
 /* The same once the process has started so many more threads, and has freed so much. */
 bool memory_fits_with_threads(size_t bytes, int threads, size_t freed_bytes);

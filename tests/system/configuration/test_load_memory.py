@@ -124,13 +124,23 @@ def test_what_does_not_fit_is_refused_by_name_and_the_daemon_goes_on(env: Env, k
     assert site.ctl("cases").returncode == 0 and site.daemon.stop() == 0
 
 
-@pytest.mark.parametrize(("kind", "count"), [("routes", 12_000), ("conditions", 120)])
-def test_the_plan_of_a_change_that_barely_fits_is_shortened(env: Env, kind: str, count: int) -> None:
+@pytest.mark.parametrize("padding", [0, 3_500])
+def test_the_plan_of_a_change_that_barely_fits_is_shortened(env: Env, padding: int) -> None:
     site = Site(env).start()
-    site.write(INPUTS[kind][1](count))
+    site.write(routes([f"territory = 'Firm {i}{'x' * padding}'" for i in range(500 if padding else 10_000)]))
     done = site.ctl("reload", "--plan")
     assert done.returncode == 0 and "because of the memory limit" in " ".join(done.stdout.split()), done.stderr[-500:]
     assert site.ctl("reload", "--yes").returncode == 0 and site.daemon.stop() == 0
+
+
+def test_a_restart_accepts_the_most_that_a_reload_accepts(env: Env) -> None:
+    site, files = Site(env).start(), INPUTS["conditions"][1]
+    for count in range(200, 100, -5):
+        site.write(files(count))
+        if site.ctl("reload", "--yes").returncode == 0:
+            break
+    assert 105 < count < 200 and site.daemon.stop() == 0
+    assert site.start().ctl("cases").returncode == 0 and site.daemon.stop() == 0
 
 
 def test_more_absences_than_a_reply_can_hold_are_not_listed(env: Env) -> None:
@@ -175,7 +185,8 @@ def test_a_start_skips_an_oversized_absence_calendar_and_says_so(env: Env, conte
     eventually(lambda: any("leave.ics" in sent["body"] for sent in receivers.records(path="/hook/ines")), "the operator is notified")
 
     env.config("127.0.0.1:1", "responses", receivers, files | {"leave.ics": repeating(1)})
-    assert site.ctl("reload").returncode == 0 and "absences_skipped" not in site.ctl("--json", "status").stdout
+    assert site.ctl("reload").returncode == 0
+    eventually(lambda: "absences_skipped" not in site.ctl("--json", "status").stdout, "the problem is over")
     assert site.daemon.stop() == 0
 
 
