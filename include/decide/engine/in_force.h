@@ -13,6 +13,7 @@ int in_force_read(Text store, Arena *arena, InForce *ret) MUST_CHECK;         /*
 Text in_force_get(Text store, const char *name, Arena *arena);
 int in_force_load(Text store, const char *name, Arena *arena, Text *ret) MUST_CHECK; /* Likewise, but returns the error. */
 int in_force_put(Text store, const char *name, Text content) MUST_CHECK;
+int in_force_rename(Text store, const char *name, const char *new_name) MUST_CHECK;
 /* Before the first write: marks a new database as a restore if the folder shows that there was another. */
 int in_force_mark_replaced(Session *session, const Config *config) MUST_CHECK;
 /* At startup: copies the database's record of known people to the folder, which lacks it on a new machine or after a restore.

@@ -196,6 +196,12 @@
           "erasures and unsubscriptions applied again", \
           "The database lacked these, usually because it was restored. They were applied before anything was sent.", \
           "No action is needed.") \
+        X(ERASURE_JOURNAL_UNREADABLE, WARNING, "3497a4ddd54c4397a84175a216f33d0b", \
+          "could not read the erasure journal", \
+          "The file is kept as erasures.txt.unreadable, and a new one is written from the database. If the database " \
+          "was restored, erasures since its backup are missing.", \
+          "After a restore: stop the service, make the file readable, rename it to erasures.txt, and start the service. " \
+          "Otherwise delete it.") \
         X(RESTORED, WARNING, "9f48037fefaa4c6caeb156792a2b2add", \
           "database restore detected", \
           "The database is a backup or a lagging standby, or was replaced by an empty one. Responses are read again, " \

@@ -207,6 +207,19 @@ def test_a_lost_machine_says_that_erasures_are_lost_and_takes_them_before_the_st
     assert not re.search("Petra|Olga", sent_since(shop, before))
 
 
+def test_a_start_keeps_an_unreadable_journal_and_says_so(env: Env) -> None:
+    shop = Shop(env)
+    shop.start(person("C-LANG", "Petra Lang"))
+    [journal] = eventually(lambda: list(env.folder.glob("**/*.in-force/erasures.txt")), "the journal is written")
+    assert shop.daemon.stop() == 0
+    journal.unlink()
+    journal.symlink_to(journal.name)  # unreadable, even for root
+    shop.daemon.start()
+    eventually(journal.is_file, "a new journal is written")
+    assert journal.with_name("erasures.txt.unreadable").is_symlink()
+    assert f'could not read the erasure journal: "{journal}"' in env.logs()
+
+
 def test_the_receipt_names_digests_and_open_commitments(env: Env) -> None:
     company = Shop(env)
     company.main["digest"] = {"readers": ({"to": "ines"},)}

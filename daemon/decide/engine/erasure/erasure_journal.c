@@ -32,6 +32,19 @@ Text erasure_journal_read(Text place, Arena *arena)
         return in_force_get(place, FILE_NAME, arena);
 }
 
+/* Like erasure_journal_read(), but moves an unreadable file aside, because the job is about to replace it. */
+static Text journal_read_or_set_aside(Text place, Arena *arena)
+{
+        Text content = TEXT_NONE;
+        const int r = place.len > 0 ? in_force_load(place, FILE_NAME, arena, &content) : -ENOENT;
+        if (r >= 0)
+                return content;
+        if (r != -ENOENT && in_force_rename(place, FILE_NAME, "erasures.txt.unreadable") >= 0)
+                notice_log(NOTICE_ERASURE_JOURNAL_UNREADABLE, ABOUT_NOTHING, "\"" TEXT_F ".in-force/%s\": %s",
+                           TEXT_ARG(place), FILE_NAME, strerror(-r));
+        return TEXT_NONE;
+}
+
 /* Parses a line with a past time and an ID. Returns the ID, or absent if either is missing. An erasure receipt shows
  * a truncated time, so *ret_at is the end of that minute or second. */
 static Text request_line_parse(Text line, WallTime now, WallTime *ret_at)
@@ -308,7 +321,7 @@ int erasure_journal_apply(Session *session, WallTime now)
         CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
         CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 16);
         Txn tx = txn_new(session, arena, now);
-        const Text file = erasure_journal_read(in_force_place(tx.store, tx.config), arena);
+        const Text file = journal_read_or_set_aside(in_force_place(tx.store, tx.config), arena);
         int r = cluster_begin(&tx);
         Merge m = { .tx = &tx, .scratch = scratch, .keys = session_hash_keys(session) };
         if (r >= 0)

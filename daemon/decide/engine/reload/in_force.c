@@ -131,6 +131,12 @@ int in_force_put(Text store, const char *name, Text content)
         return r < 0 ? r : file_replace(arena, file_in(arena, store, name), content);
 }
 
+int in_force_rename(Text store, const char *name, const char *new_name)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(1024);
+        return rename(file_in(arena, store, name).data, file_in(arena, store, new_name).data) < 0 ? -errno : 0;
+}
+
 int in_force_mark_replaced(Session *session, const Config *config)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
