@@ -496,6 +496,11 @@ def summary_drops_obsolete_line(difference):
 # ---- Outages
 
 OBSTACLES_OF_OUTAGE = (4, 5, 6)
+MESSAGE_ALERT, MESSAGE_REOPENED, DELIVERY_ACCEPTED = 0, 7, 1
+
+
+def has_temporary_failure(difference):
+    return any(re.match(r"deliveries to \S+ (fail temporarily|get no answer)|instance \d+ reaches no", line) for line in difference.history)
 
 
 def is_operator_text(difference, pattern):
@@ -526,5 +531,36 @@ def digest_says_if_it_is_incomplete(difference):
 @intended(diverges=True)
 def outage_delays_messages(difference):
     """Messages that an outage has failed are sent again, and steps that are caught in it wait for the owner's alert."""
-    has_begun = any(re.match(r"deliveries to \S+ (fail temporarily|get no answer)|instance \d+ reaches no", line) for line in difference.history)
-    return has_begun and any(row["obstacle"] in OBSTACLES_OF_OUTAGE for row in rows_of(difference, "delivery"))
+    return has_temporary_failure(difference) and any(row["obstacle"] in OBSTACLES_OF_OUTAGE for row in rows_of(difference, "delivery"))
+
+
+@intended(diverges=True)
+def reworded_notice_has_another_jitter(difference):
+    """A notice's ID comes from its text, and the jitter of its retries from its ID. So a channel is probed at other moments."""
+    messages = (json.loads(line) for line in difference.dump if line.startswith('{"record":"message"') and '"kind":"operator"' in line)
+    is_retried = any(message["attempts"] > 0 and "A message fails after" in message["body"] for message in messages)
+    return has_temporary_failure(difference) and is_retried and difference.record["record"] != "reply"
+
+
+@intended(diverges=True)
+def reminder_counts_as_alert(difference):
+    """If a reminder reaches the owner before the alert does, they have been notified, and least_notice counts from then."""
+    steps = [row for row in rows_of(difference, "delivery") if row["why"] == 0 and row["case_number"] > 0]
+    alerted = {(row["case_number"], row["epoch"]): row["ended_at"] for row in steps
+               if row["message"] in (MESSAGE_ALERT, MESSAGE_REOPENED) and row["state"] == DELIVERY_ACCEPTED}
+    reminders = (row for row in steps if row["rung"] > 0 and row["state"] == DELIVERY_ACCEPTED)
+    cases = {row["case_number"] for row in reminders if row["ended_at"] < alerted.get((row["case_number"], row["epoch"]), row["ended_at"] + 1)}
+    has_failure = any(re.match(r"deliveries to \S+ (fail|get no|are gone)", line) for line in difference.history)
+    return has_failure and cases and difference.record.get("case", 0) in (0, *cases)
+
+
+@intended()
+def summary_says_that_the_alert_was_late(difference):
+    """A summary line says if a failing channel left the owner less than least_notice."""
+    return is_text_of(difference, "list") and re.search("the alert did not arrive|kam nicht rechtzeitig|no llegó a tiempo", difference.new["body"])
+
+
+@intended(diverges=True)
+def limit_counts_only_commitments(difference):
+    """A case holds 32 commitments, also beside other follow-ups."""
+    return sum(bool(re.match(r"\S+ (promises|refers)\b", line)) for line in difference.history) >= 32
