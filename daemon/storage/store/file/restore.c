@@ -34,6 +34,10 @@ static int restore_refuse(const Restore *o, int error, const char *what, const c
 
 static int damage_describe(int code, const char *file, const char *why, Arena *arena, Text *ret_message)
 {
+        if ((code & 0xff) == SQLITE_NOMEM) {
+                *ret_message = arena_textf(arena, "could not check \"%s\": %s", file, why);
+                return -ENOMEM;
+        }
         *ret_message = arena_textf(arena, "\"%s\" is damaged: %s", file, why);
         return (code & 0xff) == SQLITE_IOERR ? -EIO : (code & 0xff) == SQLITE_CANTOPEN ? -ENOENT : -EUCLEAN;
 }

@@ -221,7 +221,8 @@ static int store_start(const Opening *o)
                 r = counters_load(o->store);
         if (r >= 0)
                 r = store_backfill(o->store);
-        return r == -EIO || r == -ENOSPC ? store_file_refuse(o, r, o->store->db->error)
+        const bool is_of_machine = r == -EIO || r == -ENOSPC || r == -ENOMEM;
+        return is_of_machine ? store_file_refuse(o, r, o->store->db->error)
                : r < 0   ? refuse_damaged(o, o->store->db->error)
                          : 0;
 }
