@@ -196,19 +196,27 @@ static void assert_alert(AlertState expected, WallTime expected_at)
         assert_same_time(told_at, expected_at);
 }
 
-static void other_messages_say_nothing_about_the_alert(void **state UNUSED)
+static void only_an_accepted_reminder_counts_beside_the_alert(void **state UNUSED)
 {
         begin();
         for (int64_t i = 1; i <= 4; i++) {
                 Delivery row = sample_delivery(i, i == 1 ? 13 : 12);
                 row.epoch = i == 2 ? 2 : 1;
-                row.message = i == 3 ? MESSAGE_REMINDER : MESSAGE_ALERT;
+                row.message = i == 3 ? MESSAGE_NOTE : MESSAGE_ALERT;
                 row.why = i == 4 ? RECIPIENT_CHANNEL : RECIPIENT_OWNER;
-                row.rung = (int32_t)i;
+                row.rung = i == 3 ? -2 : (int32_t)i;
                 deliver(&row);
                 delivery_tried(&row, DELIVERY_ACCEPTED, NOON);
         }
         assert_alert(ALERT_NONE, WALL_NONE);
+
+        Delivery reminder = sample_delivery(5, 12);
+        reminder.message = MESSAGE_REMINDER;
+        reminder.rung = 5;
+        deliver(&reminder);
+        assert_alert(ALERT_NONE, WALL_NONE);
+        delivery_tried(&reminder, DELIVERY_ACCEPTED, NOON);
+        assert_alert(ALERT_ACCEPTED, NOON);
         commit();
 }
 
@@ -520,7 +528,7 @@ int main(void)
                 IN_MEMORY(a_failed_delivery_can_be_tried_again_and_a_dropped_one_turn_out_accepted),
                 IN_MEMORY(dropping_spares_what_is_with_a_transport_and_what_has_ended),
                 IN_MEMORY(an_acceptance_drops_the_same_message_on_other_channels),
-                IN_MEMORY(other_messages_say_nothing_about_the_alert),
+                IN_MEMORY(only_an_accepted_reminder_counts_beside_the_alert),
                 IN_MEMORY(a_group_is_told_when_one_member_is_and_given_up_when_nobody_can_be),
                 IN_MEMORY(an_alert_that_was_only_dropped_was_never_given),
                 IN_MEMORY(due_deliveries_come_in_order_each_once),
