@@ -10,6 +10,8 @@
  * `when`, `why` and `deliveries` ask the same functions ahead of time. */
 #include "outbox/recipient.h"
 
+#include <errno.h>
+
 #include "access/link.h"
 #include "case/delivery_key.h"
 #include "case/overdue.h"
@@ -19,6 +21,7 @@
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
 #include "roster/person_label.h"
+#include "store/cases.h"
 #include "store/outbox.h"
 
 /* ---- 1. Is it still true and needed? ----------------------------------------------------------------------------- */
@@ -88,6 +91,19 @@ const char *recipient_drop_reason(const Txn *tx, const Case *c, const Delivery *
         if (is_of_follow_up(row->message) && row->message != MESSAGE_COMMITMENT_SETTLED)
                 return follow_up_drop_reason(tx, delivery_follow_up(c, row), row);
         return case_drop_reason(tx, c, row);
+}
+
+/* A delivery has ended if it was dropped while it was being sent, or if its case has made it obsolete. */
+int delivery_has_ended(Txn *tx, const Delivery *row, bool *ret)
+{
+        Case c;
+        *ret = row->state != DELIVERY_PENDING;
+        if (*ret || row->case_number == 0)
+                return 0;
+        int r = store_case_load(tx->store, row->case_number, tx->arena, &c);
+        if (r >= 0)
+                *ret = recipient_drop_reason(tx, &c, row);
+        return r == -ENOENT ? 0 : r;
 }
 
 /* ---- 2. Who has the role now? ------------------------------------------------------------------------------------ */

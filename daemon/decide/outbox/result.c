@@ -350,19 +350,6 @@ static int deferral_record(Txn *tx, const Delivery *sent)
         return delivery_defer_or_fail(tx, &row, false, retry_delay_in_backlog(waited, delivery_chance(sent)));
 }
 
-/* A delivery has ended if it was dropped while it was being sent, or if its case has made it obsolete. */
-int delivery_has_ended(Txn *tx, const Delivery *row, bool *ret)
-{
-        Case c;
-        *ret = row->state != DELIVERY_PENDING;
-        if (*ret || row->case_number == 0)
-                return 0;
-        int r = store_case_load(tx->store, row->case_number, tx->arena, &c);
-        if (r >= 0)
-                *ret = recipient_drop_reason(tx, &c, row);
-        return r == -ENOENT ? 0 : r;
-}
-
 /* Handles a rejected message to a customer when the receiver has said who is at fault. Operators hear of it only
  * through customer_health.h. */
 static int customer_refusal_retry_or_bounce(Txn *tx, Delivery *row, const Channel *channel, bool has_ended)

@@ -31,7 +31,6 @@ Text outbox_note(const Txn *tx, const Subject *subject, const Delivery *row); /*
 int outbox_record_result(Txn *tx, const Delivery *sent) MUST_CHECK;
 /* For good, or given up. has_ended: no other channel is asked. */
 int outbox_fail(Txn *tx, Delivery *row, bool is_of_target, bool has_ended) MUST_CHECK;
-int delivery_has_ended(Txn *tx, const Delivery *row, bool *ret) MUST_CHECK; /* obsolete, or no longer pending */
 /* Not tried, because its channel does not work: its patience runs. until unset: a successful probe wakes it. */
 int outbox_defer(Txn *tx, Delivery *row, WallTime until) MUST_CHECK;
 /* Its channel is no longer in the configuration. */
@@ -53,6 +52,7 @@ int outbox_edit_late(Txn *tx, const Delivery *sent, const Delivery *row) MUST_CH
 bool outbox_edit_is_obsolete(const Txn *tx, const Case *c, const Delivery *change);
 
 /* recipient.c */
+int delivery_has_ended(Txn *tx, const Delivery *row, bool *ret) MUST_CHECK; /* obsolete, or no longer pending */
 /* The first usable channel of a person or a system; NULL: none. */
 const Channel *outbox_first_channel(const Txn *tx, const Delivery *row);
 /* The reader's next channel; NULL: none. */

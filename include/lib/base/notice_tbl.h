@@ -6,10 +6,6 @@
  * keeps its id; a new one gets a fresh one: systemd-id128 new */
 #pragma once
 
-#define NOTICE_RESEND_TEXT \
-        "A message fails after channel.give_up. Unless that option is set, notifications to staff about cases are sent " \
-        "again when the channel works, up to 14 days later."
-
 #define NOTICES(X) \
         /* ---- how the service comes and goes */ \
         X(READY, NOTICE, "fe70269521d44e91bdd7d68586f042c0", \
@@ -546,7 +542,9 @@
         X(DELIVERY_FAILED, WARNING, "4ae85d6633484a9d894903b9beb0319a", \
           "a message could not be delivered", \
           "The receiver is unreachable or reports an error that may pass. The delivery is retried, and falls back to" \
-          " the recipient's next channel after channel.patience at the latest. " NOTICE_RESEND_TEXT, \
+          " the recipient's next channel after channel.patience at the latest. A message fails after " \
+          "channel.give_up. Unless that option is set, notifications to staff about cases are sent again when the " \
+          "channel works, up to 14 days later.", \
           "If this persists, closedloopctl deliveries shows the receiver's error text. If that says \"it may have " \
           "arrived\", raise channel.timeout. After a fix, check the channel with closedloopctl notify test CHANNEL " \
           "PERSON. A channel with sync = true catches up by itself.") \
@@ -558,7 +556,9 @@
         X(CHANNEL_BLOCKED, ERR, "bf4028806f7a4a1483b231e1bf10cb1f", \
           "a channel's login is refused or its quota is used up", \
           "The receiver refuses the login, a permission is missing, or the account has reached its quota. Messages " \
-          "are retried, and also use the recipient's next channel. " NOTICE_RESEND_TEXT, \
+          "are retried, and also use the recipient's next channel. A message fails after " \
+          "channel.give_up. Unless that option is set, notifications to staff about cases are sent again when the " \
+          "channel works, up to 14 days later.", \
           "If the detail names a quota or limit, wait for its reset or raise it. Otherwise correct the password, token or " \
           "permission, then reload.") \
         X(PERSON_UNREACHABLE, ERR, "7429a5384ece4e4c8dd6e792badea070", \
