@@ -2,9 +2,9 @@
 #include <stdio.h>
 
 #include "base/clock.h"
-#include "case/quiet.h"
 #include "outbox/outbox.h"
 #include "outbox/problem_log.h"
+#include "outbox/replaced.h"
 #include "outbox/resend.h"
 #include "outbox/sync.h"
 #include "query/query.h"
@@ -144,11 +144,19 @@ static int failed_syncs_add(Txn *tx, GivenUp *found)
         return MIN_OF(count, 0);
 }
 
-/* An entry follows its list, and a summary's lines go into the next one. */
-static bool is_followed_up(const Delivery *row)
+/* An entry follows its list. */
+static int failure_needs_retry(Txn *tx, const Delivery *failed)
 {
-        const bool is_summary = row->message == MESSAGE_LIST && list_kind(row, NULL) == LIST_OF_SUMMARY;
-        return row->list > 0 || is_summary || delivery_awaits_resend(row);
+        if (failed->list > 0 || delivery_awaits_resend(failed) || !recipient_exists(tx, failed))
+                return 0;
+        Delivery pending = *failed;
+        pending.state = DELIVERY_PENDING;
+        bool has_ended;
+        int r = delivery_has_ended(tx, &pending, &has_ended);
+        if (r < 0 || has_ended)
+                return MIN_OF(r, 0);
+        r = delivery_is_replaced(tx, &pending);
+        return r < 0 ? r : r == 0;
 }
 
 GivenUp query_given_up(Session *session, WallTime now, GivenUp last)
@@ -163,11 +171,8 @@ GivenUp query_given_up(Session *session, WallTime now, GivenUp last)
         int count = store_deliveries_given_up(tx.store, given_up_since(&tx), LOOKED_AT_MAX, arena, &rows);
         int r = MIN_OF(count, 0);
         for (int i = 0; i < count && r >= 0; i++) {
-                bool has_ended = is_followed_up(&rows[i]) || !recipient_exists(&tx, &rows[i]);
-                rows[i].state = DELIVERY_PENDING;
-                if (!has_ended)
-                        r = delivery_has_ended(&tx, &rows[i], &has_ended);
-                if (!has_ended)
+                r = failure_needs_retry(&tx, &rows[i]);
+                if (r > 0)
                         given_up_add(&found, &rows[i]);
         }
         if (r >= 0)

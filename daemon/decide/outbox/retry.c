@@ -6,6 +6,7 @@
 #include "outbox/commands.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
+#include "outbox/replaced.h"
 #include "store/channels.h"
 #include "store/outbox.h"
 
@@ -73,6 +74,16 @@ int outbox_retry(Session *session, int64_t delivery, WallTime now)
         return cluster_end(&tx, r);
 }
 
+static int row_is_obsolete(Txn *tx, const Delivery *pending, bool *ret)
+{
+        int r = delivery_has_ended(tx, pending, ret);
+        if (r < 0 || *ret)
+                return r;
+        r = delivery_is_replaced(tx, pending);
+        *ret = r > 0;
+        return MIN_OF(r, 0);
+}
+
 /* Queues one page of failed deliveries again, and only one channel's copy of each message. Copies on later pages
  * need no check, because the query omits rows that have a pending copy. */
 static int page_requeue(Txn *tx, Text only_channel, Delivery *rows, int count, RetryCounts *counts)
@@ -91,7 +102,7 @@ static int page_requeue(Txn *tx, Text only_channel, Delivery *rows, int count, R
                 for (int j = 0; j < i; j++)
                         skips |= rows[j].state == DELIVERY_PENDING && delivery_is_same_notification(&rows[j], &pending);
                 if (!skips)
-                        r = delivery_has_ended(tx, &pending, &skips);
+                        r = row_is_obsolete(tx, &pending, &skips);
                 counts->skipped += skips;
                 if (r < 0 || skips)
                         continue;
