@@ -171,11 +171,19 @@ static int entry_add(Txn *tx, Subject *s, const Case *c, Delivery *row)
         return r < 0 ? r : store_delivery_save(tx->store, row);
 }
 
+/* The attempts to send such a list have reached into the next morning, which must not lose its own list by that. */
+static bool list_has_failed_overnight(const ListSight *list)
+{
+        if (list->state != DELIVERY_FAILED || !list->best)
+                return false;
+        return wall_since(list->best->ended_at, list->best->due_at).us >= SPAN_DAY.us;
+}
+
 /* One a morning; that of a morning on which the service was down comes late. */
 static WallTime morning_next(const Txn *tx, const GateRow *gate, const ListSight *last, const Delivery *row)
 {
         bool is_spent = last->first && last->first->due_at.us <= tx->now.us;
-        WallTime had = wall_later(gate->passed_at, is_spent ? last->first->due_at : WALL_NONE);
+        WallTime had = wall_later(list_has_failed_overnight(last) ? WALL_NONE : gate->passed_at, is_spent ? last->first->due_at : WALL_NONE);
         return list_morning(gate->kind, roster_person(&tx->config->roster, row->recipient, tx->now),
                             wall_later(wall_earlier(row->due_at, tx->now), (WallTime){ had.us + 1 }));
 }

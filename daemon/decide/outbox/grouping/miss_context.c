@@ -104,7 +104,16 @@ static MissContext work_explain(Txn *tx, const Subject *s, const FollowUp *work,
         return miss.assignee ? miss_explain(tx, s, &miss, reader) : (MissContext){ MISS_UNEXPLAINED };
 }
 
-/* Returns 1 if the owner's alert is undelivered, or if a failing channel has left them less than least_notice. */
+/* An alert that is planned for the owner's working hours is due only then. */
+static bool alert_is_late(const Delivery *alert, WallTime now)
+{
+        if (alert->state == DELIVERY_DROPPED)
+                return false;
+        const WallTime arrived_at = alert->state == DELIVERY_ACCEPTED ? alert->ended_at : now;
+        return alert->fell_over || wall_since(arrived_at, alert->due_at).us >= SPAN_HOUR.us;
+}
+
+/* Returns 1 if the owner's alert is undelivered, or if a delay has left them less than least_notice. */
 static int alert_was_delayed(Txn *tx, const Subject *s)
 {
         AlertState alert;
@@ -121,11 +130,14 @@ static int alert_was_delayed(Txn *tx, const Subject *s)
         if (!wall_before(missed_at, ladder_delay_from(&s->scene, s->policy->least_notice, told_at)))
                 return 0;
 
+        if (wall_since(s->c.opened_at, s->c.submitted_at).us >= SPAN_HOUR.us) /* as after a downtime */
+                return 1;
+
         Delivery *rows;
         const int count = store_deliveries(tx->store, &(DeliveryFilter){ s->c.number }, tx->arena, &rows);
         for (int i = 0; i < count; i++) {
                 const bool is_alert = is_owner_alert(rows[i].message, rows[i].why) && rows[i].epoch == s->c.epoch;
-                if (is_alert && (rows[i].fell_over || delivery_is_held_up_by_outage(&rows[i])))
+                if (is_alert && alert_is_late(&rows[i], tx->now))
                         return 1;
         }
         return MIN_OF(count, 0);
