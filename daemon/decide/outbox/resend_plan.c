@@ -5,6 +5,7 @@
 #include "outbox/resend.h"
 #include "store/cases.h"
 #include "txn/scheduler.h"
+#include "txn/subject.h"
 
 static const char DUE_KEY[] = "resend_due";
 

@@ -249,6 +249,7 @@ static bool channel_is_blocked_by_auth_or_quota(const Txn *tx, const Delivery *r
 static int fallback_start_and_report(Txn *tx, Delivery *row, bool is_of_target, Span tried)
 {
         Text words = error_text_safe_to_store(tx, row);
+        const Text whom = is_of_target ? TEXT("") : arena_join(tx->arena, TEXT(" for \""), row->recipient, TEXT("\""));
         int r = fallback_enqueue(tx, row);
         if (r < 0)
                 return r;
@@ -259,7 +260,8 @@ static int fallback_start_and_report(Txn *tx, Delivery *row, bool is_of_target, 
         else
                 r = delivery_problem_report(tx, row, is_of_target,
                                             arena_join(tx->arena, TEXT("it has not worked for "),
-                                                       outage_duration_text(tx->arena, tried), TEXT(": "), words));
+                                                       outage_duration_text(tx->arena, tried), whom, TEXT(": "),
+                                                       words));
         return r < 0 ? r : result_propagate(tx, row);
 }
 
@@ -454,8 +456,8 @@ static int result_row_build(Txn *tx, const Delivery *sent, Delivery *ret)
         may_quote &= !strstr(sent->fate.said, "customer/"); /* They might contain the customer's link. */
         ret->detail = text_from(sent->fate.said[0] && may_quote ? sent->fate.said : sent->fate.detail);
         ret->receipt = sent->fate.receipt[0] && !sent->changes.data ? text_from(sent->fate.receipt) : TEXT_NONE;
-        if (!wall_is_set(ret->first_tried_at))
-                ret->first_tried_at = tx->now;
+        if (!wall_is_set(ret->first_tried_at)) /* The wait for a reply counts towards the channel's patience. */
+                ret->first_tried_at = sent->fate.has_timed_out ? wall_sub(tx->now, sent->fate.took) : tx->now;
         return r;
 }
 

@@ -457,6 +457,13 @@ static const char *mail_words(Text line, Text *ret_code)
         return class < COUNT_OF(CLASSES) ? CLASSES[class] : "";
 }
 
+/* A refusal such as "relay access denied" comes from the server's settings, and ends when they are corrected. For mail
+ * to customers, outbox/customer_health.h reports it. */
+static bool refuses_sender_for_staff(const Reply *a, const Channel *channel, const Fate *result)
+{
+        return blame_is_ours(result->blame) && !a->is_of_content && !channel->original;
+}
+
 static Text mail_judge(const Reply *a, const Channel *channel, Arena *arena, Fate *result)
 {
         Text line = outside(channel, arena, a->line), code;
@@ -473,6 +480,10 @@ static Text mail_judge(const Reply *a, const Channel *channel, Arena *arena, Fat
         if (result->kind != FATE_ACCEPTED && !result->is_of_target)
                 mail_blame_apply(a, code, arena, result);
         result->is_of_content = result->kind == FATE_PERMANENT && a->is_of_content;
+        if (result->kind == FATE_PERMANENT && refuses_sender_for_staff(a, channel, result)) {
+                result->kind = FATE_TEMPORARY;
+                result->is_rejection = true;
+        }
         words_keep(result->said, line);
         return arena_textf(arena, "SMTP %d%s" TEXT_F "%s%s%s", a->status, code.len > 0 ? " " : "", TEXT_ARG(code),
                            words[0] ? ": " : "", words,

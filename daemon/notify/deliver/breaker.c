@@ -100,6 +100,7 @@ static void lane_accepted(Way *lane, WallTime now)
 {
         bool has_backlog = lane->is_broken || lane->wakes || lane->load > 0 || lane->fetch_at.us <= now.us;
         lane->in_order = has_backlog ? MAX_OF(lane->in_order - 1, 0) : 0;
+        lane->accepted_at = now;
         lane->witness_count = 0;
         lane->skips_oldest = false;
         lane->has_retries &= !lane->is_broken; /* all are woken now */
@@ -230,6 +231,10 @@ static void accepted_note(Way *lane, ChannelNews *ret)
                 *ret = (ChannelNews){ .works = HEALTH_CHANNEL_WORKS, .failures = lane->failed };
         lane->failed = 0;
         lane->is_logged = false;
+
+        /* The copy for customers has the same server. Failures that go on show in its queue. */
+        if (lane->partner && lane->partner->yields && lane->partner->fate == FATE_TEMPORARY)
+                lane->partner->failed = 0;
 }
 
 /* ----------------------------------------------------------------------------------------------------------------- */
@@ -310,6 +315,12 @@ bool channels_is_blocked(Channels *table, Text channel)
 {
         CLEANUP(channels_unlock) Channels *t = channels_lock(table);
         return way_named(t, channel)->is_blocked;
+}
+
+WallTime channels_accepted_at(Channels *table, Text channel)
+{
+        CLEANUP(channels_unlock) Channels *t = channels_lock(table);
+        return way_named(t, channel)->accepted_at;
 }
 
 Span channels_timeout(Channels *table, const Channel *channel)

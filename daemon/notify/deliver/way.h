@@ -56,6 +56,7 @@ struct Way {
         WallTime retries_woken_at;
         bool skips_oldest; /* the next probe is not the oldest message */
         int in_order;      /* so many more messages go one at a time */
+        WallTime accepted_at; /* of the last message that this process got through */
         Span timeout;      /* what a slow receiver has been given; 0: it has always replied in time */
         RateWindow rate;
         int64_t rate_count; /* recorded there so far */

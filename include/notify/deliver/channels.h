@@ -85,6 +85,8 @@ void channels_look_again(Channels *table);
 bool channels_has_room(Channels *table, Text channel, WallTime now);
 /* A rejected credential or an exhausted quota blocks the channel: its messages fall back without waiting. */
 bool channels_is_blocked(Channels *table, Text channel);
+/* Returns when the channel last accepted a message from this process; unset if it never has. */
+WallTime channels_accepted_at(Channels *table, Text channel);
 /* Returns the timeout of the channel's next attempt. Each late reply makes the receiver get a message twice, so a
  * default timeout doubles then, up to two minutes, and stays until the process ends. */
 Span channels_timeout(Channels *table, const Channel *channel);

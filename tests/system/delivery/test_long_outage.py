@@ -13,7 +13,7 @@ from harness.core import Env, eventually
 from harness.group import Group
 from harness.outbound import LOOPBACK, Team, smtp_channel
 from harness.postgres import Postgres
-from intake.test_review import send, started
+from intake.test_review import restart_later, send, started
 from mocks.fault_time import Faults
 
 from delivery.test_delivery_faults import NORTH, people, unhappy
@@ -21,7 +21,8 @@ from delivery.test_delivery_faults import NORTH, people, unhappy
 BLOCKED_LINK = "https://bad.example/offer"
 OUTAGES = {"quota": lambda receivers: receivers.smtp("DATA", {"reply": "550 5.4.5 Daily limit exceeded"}),
            "no connection": lambda receivers: receivers.listen(smtp=False),
-           "local error": lambda receivers: receivers.smtp("RCPT", {"reply": "451 4.3.0 Temporary lookup failure"})}
+           "local error": lambda receivers: receivers.smtp("RCPT", {"reply": "451 4.3.0 Temporary lookup failure"}),
+           "no relay": lambda receivers: receivers.smtp("RCPT", {"reply": "554 5.7.1 Relay access denied"})}
 LADDER = ({"after": "0 minutes", "tell": ["owner"], "message": "alert"},
           {"after": "4 hours", "tell": ["owner"], "message": "reminder"},
           {"after": "window", "tell": ["owner", "manager"], "message": "window-missed", "repeat": "7 days"})
@@ -95,7 +96,7 @@ class Company:
 
 
 @pytest.mark.parametrize(("outage", "instances", "operator"), [("quota", 1, "main"), ("no connection", 1, "hook-ines"),
-                                                               ("local error", 1, "main"), ("quota", 3, "main")])
+                                                               ("local error", 1, "main"), ("no relay", 1, "main"), ("quota", 3, "main")])
 def test_after_three_days_without_mail_each_message_that_is_still_needed_arrives_once(env: Env, outage, instances, operator):
     company = Company(env, instances, operator)
     company.complain(1, "before")
@@ -130,6 +131,8 @@ def test_after_three_days_without_mail_each_message_that_is_still_needed_arrives
     eventually(lambda: len(company.cases_named("joe")) == 3, "Joe hears of the customers who still wait")
     assert company.cases_named("joe") == {1: 1, 3: 1, 4: 1}
     assert not any("may not have been notified" in mail for mail in company.mails("joe"))
+    subjects = [mail.splitlines()[0] for mail in company.mails("ines") if "could not be delivered" in mail or "quota" in mail]
+    assert len(subjects) <= 3 and sum("resolved" in subject for subject in subjects) == (operator == "main"), "one outage is one problem"
 
 
 def test_a_channel_that_states_give_up_sends_nothing_again(env: Env):
@@ -145,6 +148,41 @@ def test_a_channel_that_states_give_up_sends_nothing_again(env: Env):
     company.wait(hours=1)
     eventually(lambda: any("works again" in mail for mail in company.mails("ines")), "the channel recovers")
     assert len(company.deliveries(message="alert", state="failed")) == 1
+
+
+def test_retry_failed_sends_only_the_latest_of_several_reminders(env: Env):
+    company = Company(env)
+    company.receivers.smtp("RCPT", {"match": "ben", "reply": "550 5.7.1 Not for you"})
+    company.complain(1, "during")
+    for count, hours in enumerate((5, 20, 0), 1):
+        company.await_deliveries(count, recipient="ben", state="failed")
+        company.wait(hours=hours)
+    company.receivers.clear()
+    assert company.ctl("retry", "--failed") == {"queued": 2, "skipped": 1}
+
+
+def test_an_outage_of_customer_mail_ends_with_that_of_staff_mail(env: Env):
+    company, daemon = started(env)
+    company.main.write_text(company.main.read_text() + 'customer_messages = { channel = "mail"; send = [ "resolved" ]; };\n')
+    daemon.ctl("reload", "--yes")
+    send(company, daemon, [{"id": "r1", "customer_id": "c1", "name": "Marta Reis", "nps": 1, "email": "marta@customer.example"}])
+    eventually(lambda: company.mails("ana", "Marta Reis"), "the alert arrives")
+
+    def customer_mail():
+        return [row["state"] for row in daemon.ctl("deliveries") if row["channel"] == "mail:customers" and row["detail"]]
+
+    def problems():
+        return json.dumps(daemon.ctl("status")["troubles"])
+
+    company.receivers.listen(smtp=False)
+    daemon.ctl("message", 1, "--by", "ana", "--text", "We are sorry")
+    eventually(customer_mail, "the mail to the customer is tried")
+    restart_later(env, daemon, timedelta(hours=25))
+    eventually(lambda: "pending" not in customer_mail(), "it is given up")
+    company.receivers.listen(smtp=True)
+    daemon.ctl("escalate", 1, "--by", "ana", "--note", "Please help")
+    eventually(lambda: company.mails("joe", "Can you help"), "mail to staff arrives", 120)
+    eventually(lambda: "could not connect" not in problems(), "the outage is over for customers too")
 
 
 def test_a_slow_receiver_gets_one_repeat_and_then_enough_time(env: Env):

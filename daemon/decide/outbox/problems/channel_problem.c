@@ -6,8 +6,10 @@
 #include "outbox/resend.h"
 #include "outbox/state.h"
 #include "outbox/sync.h"
+#include "store/outbox.h"
 
 #define NOTIFY_EVERY SPAN_HOUR /* the least time between notices of an intermittent failure */
+#define SEVERAL_RECIPIENTS "several recipients are affected, and no message gets through; "
 #define RESEND_NOTICE ". Notifications to staff that have failed meanwhile, and are still needed, are sent again"
 
 Text outage_duration_text(Arena *arena, Span duration)
@@ -105,6 +107,35 @@ static int problem_narrow_to_recipient(Txn *tx, const ProblemRow *open, const Pr
         return r < 0 ? r : store_problem_save(tx->store, &row);
 }
 
+/* Returns whether the problem of another recipient has lasted without any message getting through, so that the new
+ * failure shows the channel itself to be at fault. */
+static bool is_sign_of_outage(const Txn *tx, const ProblemRow *open, const ProblemRow *key)
+{
+        if (key->item.len == 0 || open->item.len == 0 ||
+            problem_type_named(key->name)->notice != NOTICE_DELIVERY_FAILED)
+                return false;
+        if (!text_equal(open->name, key->name) || !text_equal(open->subject, key->subject))
+                return false;
+        return !wall_before(open->since, channels_accepted_at(tx->channels, key->subject));
+}
+
+/* Replaces the problems of single recipients with one for the channel, which any success ends. */
+static int problems_widen_to_channel(Txn *tx, const ProblemRow *rows, int count, const ProblemRow *key)
+{
+        ProblemRow wide = *key;
+        wide.item = TEXT("");
+        wide.detail = arena_join(tx->arena, TEXT(SEVERAL_RECIPIENTS), key->detail);
+        for (int i = 0; i < count; i++) {
+                if (!is_sign_of_outage(tx, &rows[i], key))
+                        continue;
+                wide.since = wall_earlier(wide.since, rows[i].since);
+                const int r = problem_forget(tx, &rows[i]);
+                if (r < 0)
+                        return r;
+        }
+        return delivery_problem_begin(tx, &wide);
+}
+
 int channel_problem_begin(Txn *tx, ProblemRow key, bool has_lasted)
 {
         const Text host = key.item.len == 0 ? channels_broken_host(tx->channels, key.subject) : TEXT_NONE;
@@ -121,10 +152,16 @@ int channel_problem_begin(Txn *tx, ProblemRow key, bool has_lasted)
         for (int i = 0; i < count; i++)
                 if (row_is_channel_problem(&rows[i]) && is_same_fault(tx, &rows[i], &key, has_lasted))
                         return 0;
+        for (int i = 0; i < count; i++) {
+                if (rows[i].item.len > 0 || !text_equal(rows[i].name, key.name) ||
+                    !text_equal(rows[i].subject, key.subject))
+                        continue;
+                const bool is_widened = text_starts(rows[i].detail, TEXT(SEVERAL_RECIPIENTS));
+                return is_widened ? 0 : problem_narrow_to_recipient(tx, &rows[i], &key);
+        }
         for (int i = 0; i < count; i++)
-                if (rows[i].item.len == 0 && text_equal(rows[i].name, key.name) &&
-                    text_equal(rows[i].subject, key.subject))
-                        return problem_narrow_to_recipient(tx, &rows[i], &key);
+                if (is_sign_of_outage(tx, &rows[i], &key))
+                        return problems_widen_to_channel(tx, rows, count, &key);
         const int r = has_lasted ? 0 : was_notified_lately(tx, key);
         return r != 0 ? MIN_OF(r, 0) : delivery_problem_begin(tx, &key);
 }
@@ -182,6 +219,20 @@ static bool problem_is_disproved(const ProblemRow *row, const Channel *channel, 
                (row->item.len == 0 || text_equal(row->item, accepted->recipient) || was_shared);
 }
 
+/* The channel for customers is a copy of one for staff, with the same server and login. If nothing is queued on it, no
+ * message of its own would end its outage for days. Returns 1 if this success for staff ends that problem. */
+static int customer_outage_is_disproved(Txn *tx, const ProblemRow *row, const Channel *channel)
+{
+        const Channel *copy = tx->config->customers.channel;
+        if (!copy || !text_equal(copy->original->name, channel->name) || !text_equal(row->subject, copy->name))
+                return 0;
+        const NoticeId notice = problem_type_named(row->name)->notice;
+        if (notice != NOTICE_DELIVERY_FAILED && notice != NOTICE_CHANNEL_BLOCKED)
+                return 0;
+        const int r = store_channel_has_probe(tx->store, copy->name, TEXT_NONE, wall_add(tx->now, SPAN_HOUR));
+        return r < 0 ? r : r == 0;
+}
+
 /* Ends the problem and notifies the operators. It is reported as closed, not resolved, if the success proves too
  * little: a sync channel still has failed cases, which notifications_given_up goes on reporting, or a gateway has
  * accepted one customer's message but may still reject another country. */
@@ -234,7 +285,12 @@ int channel_problems_end(Txn *tx, const Channel *channel, const Delivery *accept
         bool has_others = false;
         for (int i = 0; i < count; i++) {
                 ProblemRow *row = &rows[i];
-                const bool is_over = row_is_channel_problem(row) && problem_is_disproved(row, channel, accepted);
+                const int of_copy =
+                        accepted && row_is_channel_problem(row) ? customer_outage_is_disproved(tx, row, channel) : 0;
+                if (of_copy < 0)
+                        return of_copy;
+                const bool is_over =
+                        of_copy || (row_is_channel_problem(row) && problem_is_disproved(row, channel, accepted));
                 has_others |= row_is_channel_problem(row) && !is_over;
                 row->ended_at = is_over ? tx->now : WALL_NONE;
         }
@@ -244,7 +300,7 @@ int channel_problems_end(Txn *tx, const Channel *channel, const Delivery *accept
                         continue;
                 row->detail =
                         text_is(row->kind, "person") ? TEXT("a message has reached them")
-                        : row->item.len > 0
+                        : row->item.len > 0 && text_equal(row->subject, channel->name)
                                 ? arena_join(tx->arena, TEXT("it works again for \""), accepted->recipient, TEXT("\""))
                                 : arena_join(tx->arena, row->subject, TEXT(" works again after "),
                                              outage_duration_text(tx->arena, wall_since(tx->now, row->since)));
