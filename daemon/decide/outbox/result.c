@@ -75,7 +75,11 @@ static int delivery_problem_report(Txn *tx, const Delivery *row, bool is_of_targ
  * notice of a case that was too old to alert goes on the next list, because no escalation makes up for it. */
 static int result_propagate(Txn *tx, Delivery *row)
 {
-        outbox_wake_escalation(tx, row);
+        /* The next channel took the alert over at the first rejection, so the second tells the case nothing new. */
+        const bool is_second_rejection =
+                row->state == DELIVERY_FAILED && row->obstacle == OBSTACLE_CONTENT && row->fell_over;
+        if (!is_second_rejection || !outbox_next_channel(tx, row))
+                outbox_wake_escalation(tx, row);
         if (message_has(row->message, KIND_IS_RELISTED) && row->state == DELIVERY_FAILED &&
             !outbox_next_channel(tx, row) && config_channel(tx->config, row->channel))
                 return outbox_entry_release(tx, row, HOLD_UNASKED);
