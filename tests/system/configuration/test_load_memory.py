@@ -163,13 +163,14 @@ def test_a_control_group_is_a_limit_too(env: Env) -> None:
     assert site.daemon.stop() == 0 and group.kills() == 0
 
 
-def test_years_of_past_days_fit(env: Env) -> None:
+@pytest.mark.parametrize("kind", [holidays, leave])
+def test_years_of_past_days_fit(env: Env, kind) -> None:
     site, content = Site(env).start(), past_days(13_000)
     assert 7 << 20 < len(content) < 8 << 20
-    for files in holidays(content), leave(content):
-        site.write(files)
-        assert site.check().returncode == 0 and site.ctl("reload", "--yes").returncode == 0
-    assert "leave.ics" in site.absences() and site.daemon.stop() == 0
+    site.write(kind(content))
+    for done in site.check(), site.ctl("reload", "--yes"):
+        assert done.returncode == 0, done
+    assert ("leave.ics" in site.absences()) == (kind is leave) and site.daemon.stop() == 0
 
 
 @pytest.mark.parametrize(("content", "why"), [(lambda: repeating(1_000), REFUSAL), (lambda: past_days(16_000), "limit: 8 MiB")], ids=["memory", "size"])
