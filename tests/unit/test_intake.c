@@ -166,8 +166,15 @@ static void on_unverified(void *userdata, Text topic UNUSED, int32_t partition U
         b->unverified++;
 }
 
+static void on_position(void *userdata UNUSED, Text topic UNUSED, int32_t partition UNUSED, int64_t next_offset,
+                        Anchor last)
+{
+        assert_true(last.offset == -1 || last.offset == next_offset - 1);
+}
+
 static const IntakeOps ops = {
         .record = on_record,
+        .position = on_position,
         .drained = on_drained,
         .has_room = on_has_room,
         .partition = on_partition,

@@ -339,6 +339,22 @@ static void on_record(void *userdata, Record *record)
         }
 }
 
+/* The next batch stores the position. Its anchor is the last record before it, so that a match proves that all
+ * records up to the position were read. */
+static void on_position(void *userdata, Text topic, int32_t partition, int64_t next_offset, Anchor last)
+{
+        Bookmark *b = bookmark_find(userdata, topic, partition);
+        if (!b || b->is_held || next_offset < b->at.next_offset)
+                return;
+        b->at.next_offset = next_offset;
+        if (last.offset <= b->at.anchor_offset)
+                return;
+        b->at.anchor_offset = last.offset;
+        b->at.anchor_time = last.time;
+        b->at.anchor_hash = last.hash;
+        b->has_new_anchor = true;
+}
+
 /* Not from inside on_record(). Until then what comes of them is passed over. */
 static void partitions_hold(Feed *f)
 {
@@ -409,6 +425,7 @@ void feed_offsets_add(Feed *f, Batch *batch)
 
 static const IntakeOps INTAKE_OPS = {
         .record = on_record,
+        .position = on_position,
         .drained = on_drained,
         .has_room = has_room,
         .partition = on_partition,
@@ -531,7 +548,6 @@ static bool has_caught_up(Feed *f)
         return true;
 }
 
-/* With nothing left to store, the client's position is used: it lies beyond transaction markers, so the lag reaches 0. */
 static void offsets_display(Feed *f)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
@@ -542,8 +558,7 @@ static void offsets_display(Feed *f)
                 const Bookmark *b = bookmark_find(f, view.topic, view.partition);
                 if (!b)
                         continue;
-                if (view.next_offset < 0 || b->at.next_offset != b->stored_offset)
-                        view.next_offset = b->stored_offset;
+                view.next_offset = b->stored_offset;
                 offsets[count++] = view;
         }
         char witness[WITNESS_BYTES];

@@ -70,9 +70,20 @@ typedef struct KafkaHealthRow {
 } KafkaHealthRow;
 extern const KafkaHealthRow KAFKA_HEALTHS[KAFKA_HEALTH_MAX];
 
+/* The last record that was read: tells whether the topic is still the same. */
+typedef struct Anchor {
+        int64_t offset; /* -1: none */
+        uint64_t hash;
+        WallTime time;
+} Anchor;
+
 typedef struct IntakeOps {
         /* The next record, in the order of its partition. Must not keep any of it. */
         void (*record)(void *userdata, Record *record);
+        /* Every record before next_offset has been handed out. This follows the last of a partition's consecutive
+         * records, which is then `last`. It also reports transaction markers and aborted records at the end of the
+         * log, which are never handed out; last.offset is then -1. */
+        void (*position)(void *userdata, Text topic, int32_t partition, int64_t next_offset, Anchor last);
         /* A run of records has ended: time to commit what was gathered. Only after at
          * least one record. */
         void (*drained)(void *userdata);
@@ -129,12 +140,6 @@ enum {
 Intake *intake_free(Intake *intake);
 DEFINE_CLEANUP(Intake, intake_free)
 
-/* The last record that was read: tells whether the topic is still the same. */
-typedef struct Anchor {
-        int64_t offset; /* -1: none */
-        uint64_t hash;
-        WallTime time;
-} Anchor;
 /* Of a partition that has stopped with KAFKA_TOPIC_REPLACED: the record that is missing. Later ones may have been read. */
 Anchor intake_anchor(const Intake *intake, Text topic, int32_t partition);
 /* Compares every partition's anchor again before more of it is handed out. */

@@ -6,6 +6,7 @@ import json
 import os
 import signal
 import subprocess
+from contextlib import closing
 from typing import Any, Optional
 
 from intake import test_kafka_health
@@ -472,3 +473,29 @@ def test_dead_letters_wait_for_the_permission_to_write_to_their_topic(env: Env):
     Books(good).add_received(receivers.records(), env.secret()).add_store(store).check()
     env.fault("Kafka: the dead-letter topic may not be written to", within=60, over=150, logged="not allowed to write",
               noticed="dead letters stay pending in the store and are published when that is allowed")
+
+
+def test_expired_transaction_markers_are_no_gap_but_an_expired_response_is(env: Env):
+    kafka, receivers = env.kafka(), env.receivers()
+    topic = env.topic(kafka)
+    made = answers(6)
+    daemon = env.daemon(env.config(kafka, topic, receivers, with_operator({"kafka.group": topic}))).start()
+    kafka.produce(topic, made[:2], "--transaction", "commit")
+    kafka.produce(topic, made[2:4], "--transaction", "abort")
+    eventually(lambda: read_to(daemon, topic, 6) and lag(daemon) == 0, "both transactions are passed")
+    assert daemon.stop() == 0
+    with closing(daemon.store_copy(env.folder / "copy.db")) as store:
+        assert store.execute("SELECT next_offset, anchor_offset FROM v_offset").fetchall() == [(6, 1)]
+
+    kafka.truncate(topic, 0, 6)
+    daemon.start()
+    kafka.produce(topic, made[4:5])
+    eventually(lambda: read_to(daemon, topic, 7) and daemon.is_settled(), "the next response is read")
+    status = daemon.ctl("status")
+    assert status["well"] and status["kafka"]["gaps"] == 0 and status["answers_read"] == 1 and not told(receivers)
+
+    assert daemon.stop() == 0
+    kafka.produce(topic, made[5:])
+    kafka.truncate(topic, 0, 8)
+    daemon.start(is_ready=False)
+    eventually(lambda: "offset 7 to 7" in told(receivers), "a response that expired unread is reported")

@@ -226,7 +226,7 @@ static KafkaHealth partition_progress(const Intake *intake, const Partition *p, 
         }
         /* While records before the transaction are left to read, the client's view of the log may be old. */
         if (p->state == PARTITION_READING && p->held_back > 0 && !intake->is_blocked && allowed.us > 0 &&
-            MAX_OF(p->next_offset, p->nothing_to) >= p->end_offset &&
+            p->next_offset >= p->end_offset &&
             mono_since(now, p->held_back_since).us >= allowed.us) {
                 snprintf(why, TROUBLE_BYTES, "%" PRId64 " records wait behind an open transaction at offset %" PRId64,
                          p->held_back, p->end_offset);

@@ -39,23 +39,43 @@ static void partition_works(Intake *intake, Partition *p)
         health_update(intake);
 }
 
-static void record_hand_out(Intake *intake, const rd_kafka_message_t *message)
+/* Reports the last record that was handed out, and releases it. Hashing only this one keeps the anchor cheap. */
+static void last_record_report(Intake *intake)
+{
+        if (!intake->last_record.event)
+                return;
+        const rd_kafka_message_t *message = intake->last_record.message;
+        const Text topic = text_from(rd_kafka_topic_name(message->rkt));
+        const Record record = record_of(message, topic, intake->arrives_at);
+        const Anchor anchor = { message->offset, record_hash(&record), record.place.record_time };
+        intake->ops->position(intake->userdata, topic, message->partition, message->offset + 1, anchor);
+        rd_kafka_event_destroy(steal(intake->last_record.event));
+}
+
+static bool follows_last_record(const Intake *intake, const rd_kafka_message_t *message)
+{
+        const rd_kafka_message_t *last = intake->last_record.event ? intake->last_record.message : NULL;
+        return last && last->rkt == message->rkt && last->partition == message->partition;
+}
+
+/* Returns false if the record is not wanted. */
+static bool record_hand_out(Intake *intake, const rd_kafka_message_t *message)
 {
         if (!intake->last_topic || intake->last_topic->native != message->rkt)
                 intake->last_topic = intake_topic(intake, text_from(rd_kafka_topic_name(message->rkt)));
         Topic *topic = intake->last_topic;
         if (!topic || (size_t)message->partition >= topic->count)
-                return;
+                return false;
         Partition *p = &topic->partitions[message->partition];
         /* What was on its way when the partition was left, or repeated. */
         if (p->state != PARTITION_READING || (p->check.offset < 0 && message->offset < p->next_offset))
-                return;
+                return false;
         if (p->trouble != KAFKA_OK || intake->is_down)
                 partition_works(intake, p);
         if (p->check.offset >= 0 || p->misses == 1) {
                 const Record anchor = { .value = { message->payload, message->len } };
                 partition_check(intake, p, message->offset, record_hash(&anchor));
-                return;
+                return false;
         }
         p->next_offset = message->offset + 1;
         intake->has_handed_out = true;
@@ -65,6 +85,18 @@ static void record_hand_out(Intake *intake, const rd_kafka_message_t *message)
         record.absent_at = p->drained_at;
         continuity_note(intake, p, &record);
         intake->ops->record(intake->userdata, &record);
+        return true;
+}
+
+/* The client has reached the end of the log. This event is queued behind the partition's records, so whatever lies
+ * between the last of them and `offset` is transaction markers and aborted records. */
+static void partition_reach_end(Intake *intake, Partition *p, int64_t offset)
+{
+        const bool is_reading_on = p->state == PARTITION_READING && p->check.offset < 0;
+        if (!is_reading_on || offset <= p->next_offset)
+                return;
+        p->next_offset = offset;
+        intake->ops->position(intake->userdata, p->topic->name, p->number, offset, (Anchor){ .offset = -1 });
 }
 
 static void error_look(Intake *intake, rd_kafka_event_t *event)
@@ -76,26 +108,42 @@ static void error_look(Intake *intake, rd_kafka_event_t *event)
         if (!where)
                 return;
         Partition *p = partition_find(intake, text_from(where->topic), where->partition);
-        if (p)
-                partition_fail(intake, p, where->offset, health_of_partition_error(rd_kafka_event_error(event)),
-                               rd_kafka_event_error_string(event));
+        const int64_t offset = where->offset;
+        const rd_kafka_resp_err_t error = rd_kafka_event_error(event);
         rd_kafka_topic_partition_destroy(where);
+        if (error == RD_KAFKA_RESP_ERR__PARTITION_EOF) {
+                if (p)
+                        partition_reach_end(intake, p, offset);
+                return;
+        }
+        if (p)
+                partition_fail(intake, p, offset, health_of_partition_error(error), rd_kafka_event_error_string(event));
         health_update(intake);
         tick_within(intake, TROUBLED_TICK_US);
 }
 
+/* A fetch event holds one record. */
 static void record_event_take(Intake *intake, rd_kafka_event_t *event)
 {
-        rd_kafka_event_type_t type = rd_kafka_event_type(event);
-        for (const rd_kafka_message_t *m; type == RD_KAFKA_EVENT_FETCH && (m = rd_kafka_event_message_next(event));)
-                record_hand_out(intake, m);
+        const rd_kafka_event_type_t type = rd_kafka_event_type(event);
+        const rd_kafka_message_t *message = type == RD_KAFKA_EVENT_FETCH ? rd_kafka_event_message_next(event) : NULL;
+        if (!message || !follows_last_record(intake, message))
+                last_record_report(intake);
         if (type == RD_KAFKA_EVENT_ERROR)
                 error_look(intake, event);
-        rd_kafka_event_destroy(event);
+        if (!message || !record_hand_out(intake, message)) {
+                rd_kafka_event_destroy(event);
+                return;
+        }
+        if (intake->last_record.event)
+                rd_kafka_event_destroy(intake->last_record.event);
+        intake->last_record.event = event;
+        intake->last_record.message = message;
 }
 
 void records_end(Intake *intake)
 {
+        last_record_report(intake);
         bool has_handed_out = intake->has_handed_out;
         intake->has_handed_out = false;
         if (has_handed_out)
@@ -177,6 +225,7 @@ static void records_drain(void *userdata)
                 fetchers_wake(intake);
         intake->is_blocked = false;
         bool has_more_acts = inbox_drain(intake, &intake->acts);
+        last_record_report(intake);
         bool has_more = inbox_drain(intake, &intake->records) || has_more_acts;
         /* A queue writes to its descriptor only when it was empty before: nobody else would wake us. */
         if (has_more)

@@ -60,7 +60,6 @@ int partition_read(Intake *intake, Partition *p, int64_t offset)
         p->state = r < 0 ? PARTITION_NEW : PARTITION_READING;
         p->next_offset = p->moved_to = offset;
         p->fetch_offset = -1;
-        p->nothing_to = 0;
         p->drained_at = WALL_NONE;
         if (p->trouble != KAFKA_STUCK)
                 p->moved_at = intake_now(intake);
@@ -83,7 +82,6 @@ static void partition_forget(Partition *p)
         p->next_offset = -1;
         p->end_offset = -1;
         p->held_back = 0;
-        p->nothing_to = 0;
 }
 
 /* The topic was deleted, or some of it. Should it come back, its offsets mean other records, so its partitions are
@@ -449,7 +447,6 @@ void intake_hold(Intake *intake, Text topic, int32_t partition, int64_t offset)
                 return;
         partition_leave(intake, p, PARTITION_STOPPED);
         p->next_offset = offset;
-        p->nothing_to = 0;
 }
 
 void intake_await_schema(Intake *intake, Text topic, int32_t partition, const char *why)
@@ -528,7 +525,6 @@ bool intake_partition_next(const Intake *intake, PartitionView *view)
                 p = partition_next(intake, p);
         if (!p)
                 return false;
-        int64_t next = p->next_offset < 0 ? -1 : MAX_OF(p->next_offset, p->nothing_to);
-        *view = (PartitionView){ p->topic->name, p->number, next, p->end_offset };
+        *view = (PartitionView){ p->topic->name, p->number, p->next_offset, p->end_offset };
         return true;
 }

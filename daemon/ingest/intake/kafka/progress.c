@@ -63,7 +63,7 @@ static void end_note(Intake *intake, const rd_kafka_topic_partition_t *end)
                 return;
         if (end->offset > MAX_OF(p->next_offset, p->fetch_offset) && p->next_offset == p->moved_to)
                 partition_unstick(intake, p, end->offset);
-        else if (end->offset <= MAX_OF(p->next_offset, p->nothing_to) && p->held_back == 0)
+        else if (end->offset <= p->next_offset && p->held_back == 0)
                 p->drained_at = clock_wall();
 }
 

@@ -65,6 +65,10 @@ struct Intake {
         GroupOffsets group_offsets;
         Topic *topics;
         Topic *last_topic;      /* of the last record */
+        struct {
+                rd_kafka_event_t *event; /* NULL: none; always so after records_end() */
+                const rd_kafka_message_t *message;
+        } last_record; /* that was handed out, until ops->position has reported it */
         bool is_blocked;        /* has_room() said no */
         bool has_handed_out;    /* records since ops->drained */
         pthread_mutex_t in_use; /* the consumer, by the turn thread: it may not be replaced */

@@ -37,7 +37,7 @@ static const ClientSetting fixed[] = {
         { "enable.auto.offset.store", "false", CONSUMER },
         { "auto.offset.reset", "error", CONSUMER }, /* anything else would skip customers without a word */
         { "isolation.level", "read_committed", CONSUMER },
-        { "enable.partition.eof", "false", CONSUMER },
+        { "enable.partition.eof", "true", CONSUMER }, /* the position passes transaction markers */
         { "allow.auto.create.topics", "false", CONSUMER },
         { "log.queue", "true", CONSUMER | PRODUCER },
         /* What is written must not be lost, doubled or kept for ever. A large record goes alone: one that is too large
@@ -189,14 +189,15 @@ rd_kafka_conf_t *client_settings(rd_kafka_type_t type, const KafkaConfig *kafka,
         return NULL;
 }
 
-/* The ends of the logs are told, or a log that ends in records that are none for us (of transactions) would be waited for. */
 rd_kafka_conf_t *client_settings_to_look(const KafkaConfig *kafka, const char *records, const char *kilobytes,
                                          char reterr[static ERROR_TEXT_BYTES])
 {
         const char *const own[][2] = {
-                { "queued.min.messages", records }, { "queued.max.messages.kbytes", kilobytes },
-                { "enable.partition.eof", "true" }, { "statistics.interval.ms", "0" },
-                { "log.queue", "false" },           { "fetch.wait.max.ms", "10" }, /* questions wait behind it */
+                { "queued.min.messages", records },
+                { "queued.max.messages.kbytes", kilobytes },
+                { "statistics.interval.ms", "0" },
+                { "log.queue", "false" },
+                { "fetch.wait.max.ms", "10" }, /* questions wait behind it */
         };
         rd_kafka_conf_t *conf = client_settings(RD_KAFKA_CONSUMER, kafka, reterr);
         for (size_t i = 0; conf && i < COUNT_OF(own); i++)

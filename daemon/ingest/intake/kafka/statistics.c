@@ -38,9 +38,6 @@ static void partition_update(Intake *intake, Topic *topic, const JsonValue *stat
         p->held_back = end >= 0 ? MAX_OF(integer_of(statistics, "hi_offset", -1) - end, INT64_C(0)) : 0;
         if (end >= 0)
                 p->end_offset = end;
-        if (end >= 0 && p->check.offset < 0 && integer_of(statistics, "fetchq_cnt", -1) == 0 &&
-            integer_of(statistics, "next_offset", -1) >= end)
-                p->nothing_to = end;
         progress_read(intake, p, integer_of(statistics, "next_offset", -1));
 }
 

@@ -30,7 +30,7 @@ typedef struct Partition {
         PartitionState state;
         bool is_given;           /* to this instance, by its group; those of others stay NEW */
         KafkaHealth trouble;     /* KAFKA_OK: none */
-        int64_t next_offset;     /* -1: not known */
+        int64_t next_offset;     /* the position, also past transaction markers; -1: not known */
         Anchor check;            /* READING: is read from here, to compare; offset -1: it has been, or there is none */
         Anchor missed;           /* it was not there ... */
         int misses;              /* 1: ... and is asked for again when a record comes; 2: it has been */
@@ -38,7 +38,6 @@ typedef struct Partition {
         Anchor last, unchecked;  /* of the last run of records, and the oldest not compared since */
         MonoTime last_at, unchecked_at;
         int64_t end_offset;      /* -1: not known */
-        int64_t nothing_to;      /* there is nothing for us before: aborted and control records are not handed out */
         int64_t leader;          /* broker's number; -1: none, or not known */
         int retries;             /* in a row */
         MonoTime retry_at;       /* WAITING */
