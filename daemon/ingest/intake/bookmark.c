@@ -34,6 +34,11 @@ Bookmark *bookmark_add(Feed *f, const OffsetRow *row)
 void bookmark_resume(Feed *f, Bookmark *b)
 {
         const OffsetRow *at = &b->at;
+        if (at->next_offset == OFFSET_NONE) {
+                CLEANUP(arena_freep) Arena *arena = arena_new(1024);
+                intake_stand(f->intake, at->topic, at->partition, missing_offsets_text(f, arena));
+                return;
+        }
         int r = intake_resume(f->intake, at->topic, at->partition, at->next_offset,
                               (Anchor){ at->anchor_offset, at->anchor_hash, at->anchor_time });
         b->is_held = false;
@@ -60,6 +65,7 @@ static void bookmarks_forget(Feed *f)
 {
         arena_reset(f->bookmark_memory);
         f->bookmarks = NULL;
+        f->moved_topics = TEXT_NONE;
         f->bookmark_count = f->bookmark_capacity = f->bookmark_last = f->acts_gathered = 0;
         f->wants_hold = false;
 }
@@ -67,7 +73,21 @@ static void bookmarks_forget(Feed *f)
 static void footing_run(void *userdata, Session *session, WallTime now UNUSED)
 {
         Footing *footing = &((Feed *)userdata)->footing;
-        footing->offset_count = store_offsets(session_store(session), footing->arena, &footing->offsets);
+        /* Another instance may commit between these statements. The marked topics are read both before and after the
+         * offsets, so that offsets of the former cluster are never taken for translated ones. */
+        Store *store = session_store(session);
+        Text marked_before = TEXT_NONE;
+        int r = store_meta_get(store, MOVED_TOPICS_KEY, footing->arena, &marked_before);
+        if (r >= 0)
+                r = footing->offset_count = store_offsets(store, footing->arena, &footing->offsets);
+        if (r >= 0)
+                r = store_meta_get(store, CLUSTER_KEY, footing->arena, &footing->cluster);
+        if (r >= 0)
+                r = store_meta_get(store, MOVED_TOPICS_KEY, footing->arena, &footing->moved_topics);
+        if (r < 0)
+                footing->offset_count = r;
+        if (marked_before.data)
+                footing->moved_topics = arena_join(footing->arena, marked_before, footing->moved_topics);
         if (footing->offset_count >= 0)
                 footing->suspect_count = store_attempts(session_store(session), footing->arena, &footing->suspects);
 }
@@ -79,6 +99,10 @@ static int footing_take(Feed *f)
         f->is_continued = r >= 0 && !footing->is_stale;
         for (int i = 0; f->is_continued && i < footing->offset_count; i++)
                 (void)bookmark_add(f, &footing->offsets[i]);
+        if (f->is_continued) {
+                f->moved_topics = arena_text(f->bookmark_memory, footing->moved_topics);
+                cluster_follow(f, footing->cluster);
+        }
         for (int i = 0; i < footing->suspect_count; i++)
                 suspect_add(f, &footing->suspects[i]);
         footing->arena = arena_free(footing->arena);
@@ -128,7 +152,6 @@ typedef struct MetaCall {
         Arena *arena; /* holds this */
         const char *key;
         Text value;
-        Discontinuity cause; /* at unset: there is none */
 } MetaCall;
 
 static void meta_run(void *userdata, Session *session, WallTime now UNUSED)
@@ -138,8 +161,6 @@ static void meta_run(void *userdata, Session *session, WallTime now UNUSED)
         int r = store_begin(store);
         if (r >= 0)
                 r = store_meta_set(store, call->key, call->value);
-        if (r >= 0 && wall_is_set(call->cause.at))
-                r = store_discontinuity_add(store, &call->cause);
         (void)!store_end(store, r);
 }
 
@@ -148,15 +169,10 @@ static void meta_done(void *userdata)
         (void)arena_free(((MetaCall *)userdata)->arena);
 }
 
-void feed_keep_with(Feed *f, const char *key, Text value, Discontinuity cause)
+void feed_keep(Feed *f, const char *key, Text value)
 {
         Arena *arena = arena_new(1024);
         MetaCall *call = arena_new_of(arena, MetaCall);
-        *call = (MetaCall){ arena, arena_text(arena, text_from(key)).data, arena_text(arena, value), cause };
+        *call = (MetaCall){ arena, arena_text(arena, text_from(key)).data, arena_text(arena, value) };
         committer_call(f->committer, (Call){ .run = meta_run, .done = meta_done, .userdata = call });
-}
-
-void feed_keep(Feed *f, const char *key, Text value)
-{
-        feed_keep_with(f, key, value, (Discontinuity){ 0 });
 }

@@ -170,6 +170,10 @@ static void on_partition(void *userdata, const Source *source, int32_t partition
         Feed *f = userdata;
         if (f->is_stopping || !f->is_continued || restore_holds(f, source))
                 return;
+        if (topic_awaits_move(f, source->topic)) {
+                move_start(f, source->topic, partition_count);
+                return;
+        }
         Bookmark *known = bookmark_find(f, source->topic, partition);
         if (known && !known->is_gone)
                 bookmark_resume(f, known);
@@ -512,6 +516,7 @@ void feed_stop(Feed *f)
 {
         f->is_stopping = true;
         intake_cancel_lookups(f->intake);
+        acceptance_tick(f);
         if (f->is_shared)
                 committer_add(f->committer, INPUT_CALL)->call = (Call){ .done = leave_done, .userdata = f };
 }
@@ -556,7 +561,7 @@ static void offsets_display(Feed *f)
         const bool is_wanted = f->config->kafka.commits_offsets && !f->is_stopping && can_store(f) && restore_is_checked(f);
         for (PartitionView view = { 0 }; is_wanted && intake_partition_next(f->intake, &view);) {
                 const Bookmark *b = bookmark_find(f, view.topic, view.partition);
-                if (!b)
+                if (!b || b->stored_offset == OFFSET_NONE || topic_awaits_move(f, view.topic))
                         continue;
                 view.next_offset = b->stored_offset;
                 offsets[count++] = view;
@@ -572,6 +577,7 @@ void feed_tick(Feed *f)
         source_health_tick(f);
         schema_lookups_tick(f);
         restore_tick(f);
+        acceptance_tick(f);
         if (++f->ticks % COMMIT_TICKS == 0)
                 offsets_display(f);
         letters_tick(f);
@@ -595,6 +601,7 @@ Feed *feed_free(Feed *f, bool is_good_end)
         f->intake = intake_free(f->intake);
         while (f->lookups)
                 lookup_free(f->lookups);
+        moves_free(f);
         f->classifier = classifier_free(f->classifier);
         f->mark = mark_close(f->mark, is_good_end);
         f->bookmark_memory = arena_free(f->bookmark_memory);
@@ -603,6 +610,7 @@ Feed *feed_free(Feed *f, bool is_good_end)
         f->footing.arena = arena_free(f->footing.arena);
         f->census.arena = arena_free(f->census.arena);
         free(f->cluster);
+        free(f->met_cluster);
         free(f->suspects);
         number_set_done(&f->suspect_offsets);
         free(f->fits);

@@ -44,6 +44,9 @@ typedef enum SuspectState {
 /* Looking up where the partitions of a topic start. */
 typedef struct StartLookup StartLookup;
 
+/* Translating a topic's offsets to another cluster. */
+typedef struct TopicMove TopicMove;
+
 /* A record that was being judged when a process ended. */
 typedef struct Suspect {
         MarkedRecord at;
@@ -118,6 +121,7 @@ typedef struct Footing {
         Arena *arena; /* NULL: it is not being asked */
         OffsetRow *offsets;
         Place *suspects;
+        Text cluster, moved_topics;
         int offset_count, suspect_count; /* or errors */
         bool is_stale;                   /* others may have written since it was asked for */
 } Footing;
@@ -161,6 +165,7 @@ typedef struct RestoreWatch {
 
 /* Rows of the store's meta table. */
 #define CLUSTER_KEY "kafka_cluster"
+#define MOVED_TOPICS_KEY "kafka_moved_topics" /* their offsets are of the former cluster; separated by spaces */
 #define PASSED_KEY "passed_over"
 
 struct Feed {
@@ -210,8 +215,10 @@ struct Feed {
         size_t bookmark_last; /* where the last record belonged: runs of one partition are long */
         StartLookup *lookups; /* under way */
         char *cluster;        /* whose offsets these are; NULL: not known yet */
-        bool is_elsewhere;    /* another one was met, and is not read */
-        bool has_accepted;    /* an operator has, and the next cluster that is met takes its place */
+        char *met_cluster;    /* of the brokers; NULL: not known yet */
+        Text moved_topics;    /* see MOVED_TOPICS_KEY; in bookmark_memory */
+        TopicMove *moves;     /* under way */
+        ClusterAcceptance *acceptance; /* the running command */
         RestoreWatch restore;
         int64_t gaps, gap_records;
         KafkaOutage outage;
@@ -244,7 +251,16 @@ void bookmark_resume(Feed *f, Bookmark *b);                      /* reads on fro
 void bookmark_follow(Feed *f, const OffsetRow *row);             /* of another instance's partition */
 /* A row of the store's meta table, with the next batch. What cannot be written now is with the next change. */
 void feed_keep(Feed *f, const char *key, Text value);
-void feed_keep_with(Feed *f, const char *key, Text value, Discontinuity cause); /* both, or neither; it has no topic */
+/* cluster_id.c */
+bool cluster_differs(const Feed *f, Text stored);
+void cluster_follow(Feed *f, Text stored); /* only with the bookmarks, which belong to that cluster */
+bool on_cluster(void *userdata, Text id);
+void acceptance_tick(Feed *f);
+/* move.c */
+bool topic_awaits_move(const Feed *f, Text topic); /* its offsets must not be used */
+void move_start(Feed *f, Text topic, int32_t partition_count); /* its partitions are reported again afterwards */
+void moves_free(Feed *f);
+const char *missing_offsets_text(const Feed *f, Arena *arena); /* lists the partitions with OFFSET_NONE */
 /* restore.c */
 void restore_load(Feed *f, Session *session); /* after the bookmarks */
 void restore_tick(Feed *f);
@@ -282,8 +298,6 @@ void act_read(Feed *f, const Record *record);
 void act_again(Replay *replay, const DeadLetterRow *row);
 /* place.c */
 int places_load(Feed *f, Store *store) MUST_CHECK;
-void cluster_follow(Feed *f, Text stored);
-bool on_cluster(void *userdata, Text id);
 void on_stopped(void *userdata, Text topic, int32_t partition, KafkaHealth why);
 void on_unverified(void *userdata, Text topic, int32_t partition);
 /* outage.c */

@@ -2,7 +2,6 @@
  * so. */
 #include <errno.h>
 #include <stdio.h>
-#include <stdlib.h>
 
 #include "base/clock.h"
 #include "base/notice.h"
@@ -10,65 +9,9 @@
 #include "store/meta.h"
 #include "store/offsets.h"
 
-/* ---- which cluster ---------------------------------------------------------------------------------------------- */
-
 int places_load(Feed *f, Store *store)
 {
-        CLEANUP(arena_freep) Arena *arena = arena_new(512);
-        Text id = TEXT_NONE;
-        int r = store_meta_get(store, CLUSTER_KEY, arena, &id);
-        if (r >= 0 && id.data)
-                f->cluster = strndup(id.data, id.len);
-        return r < 0 ? r : store_gaps_count(store, &f->gaps, &f->gap_records);
-}
-
-static void cluster_set(Feed *f, Text id)
-{
-        free(f->cluster);
-        f->cluster = strndup(id.data, id.len);
-        must(f->cluster != NULL);
-}
-
-/* It may have been accepted at another instance. */
-void cluster_follow(Feed *f, Text stored)
-{
-        if (!f->is_elsewhere || !f->cluster || !stored.data || text_is(stored, f->cluster))
-                return;
-        cluster_set(f, stored);
-        intake_meet_again(f->intake);
-}
-
-/* From the last record of the partition that is furthest behind. */
-static Discontinuity cluster_change(const Feed *f)
-{
-        Discontinuity change = { .kind = DISCONTINUITY_CLUSTER, .at = clock_wall() };
-        for (const Bookmark *b = f->bookmarks; b && b < f->bookmarks + f->bookmark_count; b++)
-                if (wall_is_set(b->at.anchor_time) && config_source_of(f->config, b->at.topic) &&
-                    (!wall_is_set(change.since) || wall_before(b->at.anchor_time, change.since)))
-                        change.since = b->at.anchor_time;
-        return change;
-}
-
-bool on_cluster(void *userdata, Text id)
-{
-        Feed *f = userdata;
-        if (!f->cluster) {
-                cluster_set(f, id);
-                feed_keep_with(f, CLUSTER_KEY, id, f->has_accepted ? cluster_change(f) : (Discontinuity){ 0 });
-        }
-        f->is_elsewhere = !text_is(id, f->cluster);
-        return !f->is_elsewhere;
-}
-
-bool feed_accept_cluster(Feed *f)
-{
-        if (!f->is_elsewhere)
-                return false;
-        free(f->cluster);
-        f->cluster = NULL; /* the next one that is met is kept */
-        f->has_accepted = true;
-        intake_meet_again(f->intake);
-        return true;
+        return store_gaps_count(store, &f->gaps, &f->gap_records);
 }
 
 /* ---- a log that is another one ---------------------------------------------------------------------------------- */
@@ -242,7 +185,7 @@ static int place_store(const Placement *p, Store *store, WallTime now)
         if (r >= 0 && p->is_new_log)
                 return store_discontinuity_add(
                         store, &(Discontinuity){ 0, DISCONTINUITY_TOPIC, now, row->anchor_time, p->topic });
-        if (r < 0 || p->to <= row->next_offset)
+        if (r < 0 || row->next_offset == OFFSET_NONE || p->to <= row->next_offset)
                 return r;
         return store_gap_add(store, &(GapRow){ .topic = p->topic,
                                                .partition = p->partition,

@@ -145,6 +145,10 @@ static size_t ranges_find(const Feed *f, const Source *source, const Reread *rer
                 if (!text_equal(source->topic, at->topic) ||
                     (reread->partition >= 0 && reread->partition != at->partition))
                         continue;
+                const int32_t partition_count = intake_partition_count(f->intake, at->topic);
+                const bool is_of_former_cluster = partition_count > 0 && at->partition >= partition_count;
+                if (is_of_former_cluster || (at->next_offset == OFFSET_NONE && !reread->look))
+                        continue;
                 int64_t to = reread->to >= 0 ? MIN_OF(reread->to, at->next_offset) : at->next_offset;
                 to = reread->look ? -1 : to; /* a search also wants what has not been processed yet */
                 (*ret)[count++] = (LookRange){ at->partition, reread->from, to };

@@ -106,10 +106,13 @@ static void offsets_follow(Feed *f, const GroupCensus *c)
         for (int i = 0; i < c->offset_count && f->is_continued; i++) {
                 const OffsetRow *row = &c->offsets[i];
                 const Bookmark *b = bookmark_find(f, row->topic, row->partition);
-                if (!intake_reads(f->intake, row->topic, row->partition))
-                        bookmark_follow(f, row);
-                else if (b && row->generation > b->at.generation)
+                const bool is_own = intake_reads(f->intake, row->topic, row->partition);
+                const bool is_reset = b && row->generation > b->at.generation;
+                /* Each instance lists all partitions that lack an offset, also those of the others. */
+                if (is_reset && (is_own || b->at.next_offset == OFFSET_NONE))
                         feed_forget(f);
+                else if (!is_own)
+                        bookmark_follow(f, row);
         }
 }
 
@@ -139,7 +142,8 @@ static void census_done(void *userdata)
         unread_follow(f, c->error == 0 && can_store(f) ? all - c->read : 0);
         if (c->error == 0) {
                 offsets_follow(f, c);
-                cluster_follow(f, c->cluster);
+                if (f->is_continued && cluster_differs(f, c->cluster)) /* accepted at another instance */
+                        feed_forget(f);
                 if (!c->is_passed_stale)
                         passed_set(f, c->passed);
                 f->gaps = c->gaps;

@@ -176,12 +176,26 @@ bool command_partition(Request *q, const PartitionArgs *a)
                request_fail(q, ERROR_NOT_FOUND, "no source reads a topic \"" TEXT_F "\"", TEXT_ARG(p->topic));
 }
 
-bool command_cluster_accept(Request *q, const ClusterAcceptArgs *a UNUSED)
+static void cluster_accept_answer(ClusterAcceptance *acceptance)
 {
-        if (!feed_accept_cluster(q->backend->feed))
+        Request *q = acceptance->userdata;
+        if (acceptance->error == -EALREADY)
                 request_fail(q, ERROR_REFUSED,
                              "the brokers are the cluster that was read before: there is nothing to accept");
-        return false;
+        else if (acceptance->error == -ENOTCONN)
+                request_fail(q, ERROR_REFUSED,
+                             "no broker has answered, so there is no cluster to accept; closedloopctl status shows why");
+        else if (acceptance->error < 0)
+                request_fail(q, ERROR_TEMPORARY, "could not store the new cluster; closedloopctl status shows why");
+        request_end(q);
+}
+
+bool command_cluster_accept(Request *q, const ClusterAcceptArgs *a UNUSED)
+{
+        ClusterAcceptance *acceptance = arena_new_of(q->arena, ClusterAcceptance);
+        *acceptance = (ClusterAcceptance){ .arena = q->arena, .done = cluster_accept_answer, .userdata = q };
+        return feed_accept_cluster(q->backend->feed, acceptance) ||
+               request_fail(q, ERROR_TEMPORARY, "a cluster is already being accepted, or the daemon is stopping");
 }
 
 static void replay_answer(Replay *p)

@@ -43,6 +43,20 @@ int store_offset_place(Store *store, const OffsetRow *row, int64_t next_offset, 
                                   row->next_offset);
 }
 
+STATEMENT(SQL_OFFSETS_FENCE, SCAN, "UPDATE kafka_offset SET generation = generation + 1");
+
+int store_offsets_fence(Store *store)
+{
+        return statement_run(store->db, &SQL_OFFSETS_FENCE, NULL, NULL);
+}
+
+STATEMENT(SQL_OFFSET_MARKS_DELETE, KEYED, "DELETE FROM offset_mark WHERE topic = ? AND partition = ?");
+
+int store_offset_marks_delete(Store *store, Text topic, int32_t partition)
+{
+        return statement_run(store->db, &SQL_OFFSET_MARKS_DELETE, NULL, VALUES(V_TEXT(topic), V_INTEGER(partition)));
+}
+
 STATEMENT(SQL_OFFSET_ADD, KEYED,
           "INSERT INTO kafka_offset ({kafka_offset}) VALUES ({kafka_offset?}) ON CONFLICT DO NOTHING");
 

@@ -122,6 +122,29 @@ struct Placement {
         OffsetRow row;   /* as it was stored; topic absent: it was not */
 };
 
+typedef enum AcceptanceStage {
+        ACCEPTANCE_CONNECTING,
+        ACCEPTANCE_STORING,
+        ACCEPTANCE_STORED,
+} AcceptanceStage;
+
+/* An operator accepts the brokers as the new cluster. Kept by the caller until done is called, later, on the loop. */
+typedef struct ClusterAcceptance ClusterAcceptance;
+struct ClusterAcceptance {
+        Arena *arena;
+        void (*done)(ClusterAcceptance *acceptance);
+        void *userdata;
+
+        /* out */
+        int error; /* 0; -EALREADY: it is the same cluster; -ENOTCONN: no broker answers; else the store's */
+
+        /* the feed's */
+        Feed *feed;
+        Text id;
+        AcceptanceStage stage;
+        int ticks_left;
+};
+
 /* Puts a registry schema into the schema cache, or the fact that there is none. done runs later, on the loop; error is NULL
  * unless the registry is unavailable. */
 typedef void (*SchemaLookupDone)(void *userdata, const char *error);
@@ -201,4 +224,4 @@ struct Reread {
 bool feed_place(Feed *feed, Placement *placement); /* false: no source reads this topic */
 void feed_replay(Feed *feed, Replay *replay);
 const char *feed_reread(Feed *feed, Reread *reread); /* NULL, or why not */
-bool feed_accept_cluster(Feed *feed);                /* false: it is the one that was read before */
+bool feed_accept_cluster(Feed *feed, ClusterAcceptance *acceptance); /* false: one is running, or the daemon stops */

@@ -151,7 +151,7 @@ void intake_verify_logs(Intake *intake);
 int intake_resume(Intake *intake, Text topic, int32_t partition, int64_t offset, Anchor anchor) MUST_CHECK;
 /* Nobody could say yet where those of its partitions that were reported go on: soon they are reported again. */
 void intake_ask_again(Intake *intake, Text topic);
-/* A partition whose offset is gone stands still: why, for its health. */
+/* A partition whose offset is gone stands still: why, for its health. If it has not been assigned, `why` must name it. */
 void intake_stand(Intake *intake, Text topic, int32_t partition, const char *why);
 /* Nothing more of this partition until it is assigned again; it stands before this offset. */
 void intake_hold(Intake *intake, Text topic, int32_t partition, int64_t offset);
@@ -194,6 +194,7 @@ typedef struct PartitionShare {
         bool is_dealt;    /* false: during a rebalance, or out of the group */
 } PartitionShare;
 PartitionShare intake_share(const Intake *intake);
+int32_t intake_partition_count(const Intake *intake, Text topic);       /* 0: not known yet, or no such topic */
 bool intake_reads(const Intake *intake, Text topic, int32_t partition); /* it is this instance's */
 
 /* New sources, topics and password. Brokers, group and properties wait for a restart of the daemon. */

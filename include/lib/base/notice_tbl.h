@@ -265,20 +265,21 @@
           "from the beginning.") \
         X(KAFKA_OFFSET_GONE, ERR, "fb4bd9f531d84418aec647e344603a7d", \
           "Kafka offset out of range", \
-          "The next record expired before it was consumed, or the topic was recreated.", \
-          "Ask the Kafka administrators what happened to the topic; longer retention prevents expiry. Choose where " \
-          "to resume with closedloopctl partition TOPIC PARTITION --from beginning|end|OFFSET.") \
+          "The next record expired before it was consumed, or the topic was recreated. After cluster accept, it " \
+          "can also be a source without id, or kafka.acts, whose records could repeat.", \
+          "Choose where to resume with closedloopctl partition TOPIC PARTITION --from beginning|end|OFFSET. " \
+          "Longer retention prevents expiry.") \
         X(KAFKA_TOPIC_REPLACED, ERR, "65df521fbfea4b5eb41891e81b28339b", \
           "a Kafka topic was recreated or truncated", \
           "The last consumed offset now holds a different record or none, so the stored offsets are invalid and the" \
           " partition is paused.", \
           "Find out what happened to the topic, then run closedloopctl partition TOPIC PARTITION --from beginning " \
-          "for each partition. Known responses are deduplicated by id.") \
+          "for each partition. Without an id in the source, known responses alert again.") \
         X(KAFKA_OTHER_CLUSTER, ERR, "14bfec6d1d4444b5b203ff3963e059ca", \
           "Kafka cluster id has changed", \
           "The stored offsets belong to a different cluster than kafka.brokers. Nothing is consumed.", \
-          "Correct kafka.brokers. If the cluster was replaced on purpose, run closedloopctl cluster accept; " \
-          "closedloopctl status then lists the partitions that need an offset.") \
+          "Correct kafka.brokers. If the cluster was replaced on purpose, run closedloopctl cluster accept, " \
+          "which finds the offsets on the new cluster.") \
         X(KAFKA_STUCK, WARNING, "e439e3be1b6b4e43af3c124a9ef12957", \
           "a Kafka partition is stalled", \
           "The partition has unread records, but the client returns neither records nor errors.", \
@@ -305,7 +306,7 @@
           " retention. Then run closedloopctl audit --dismiss.") \
         X(PARTITION_PLACED, NOTICE, "4dca1ba360934c03bf3e977297379a2e", \
           "partition offset set by an operator", \
-          "An operator ran closedloopctl partition.", \
+          "An operator ran closedloopctl partition or cluster accept.", \
           "No action is needed.") \
         X(ANCHOR_UNVERIFIED, INFO, "c129f04aa1144155a06acd96cf803381", \
           "cannot verify that a topic is unchanged", \

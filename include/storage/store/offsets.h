@@ -5,6 +5,9 @@
 #include "rules/response.h"
 #include "store/connection.h"
 
+/* As next_offset: after a move to another cluster, an operator has yet to choose the offset. */
+#define OFFSET_NONE INT64_C(-1)
+
 typedef struct OffsetRow {
         Text topic;
         int32_t partition;
@@ -35,6 +38,11 @@ int store_offsets(Store *store, Arena *arena, OffsetRow **ret_rows) MUST_CHECK; 
 /* Resets a partition to next_offset in this log, for an operator or after a gap. This clears the anchor and raises
  * the generation. Returns -ESTALE if the stored offset or generation differs from those in `row`. */
 int store_offset_place(Store *store, const OffsetRow *row, int64_t next_offset, int32_t log) MUST_CHECK;
+
+/* Raises the generation of every partition. */
+int store_offsets_fence(Store *store) MUST_CHECK;
+/* Deletes the audit's samples of a partition's end offset. */
+int store_offset_marks_delete(Store *store, Text topic, int32_t partition) MUST_CHECK;
 
 /* Why a range of records was never read. It stays unread unless an operator rewinds the partition. */
 typedef enum GapWhy {

@@ -333,3 +333,19 @@ def test_a_move_loses_and_repeats_nothing_and_raises_no_alarm(env: Env):
     assert http_status(link) == 200
     assert company.ctl("status")["well"] and not company.mails("joe") and len(company.mails("ana")) == 3
     assert not [entry["MESSAGE"] for entry in new.entries() if int(entry["PRIORITY"]) <= 4 and "warning:" not in entry["MESSAGE"]]
+
+
+def test_a_move_to_another_kafka_cluster_loses_and_repeats_nothing(env: Env):
+    company = Company(env).start()
+    company.complain("Marta")
+    new = env.kafka(own=True)
+    new.produce(new.topic(company.topic, 3), [response("Omar"), response("Marta")])
+    move, choose_offset = blocks("Move to another Kafka cluster")
+    company.sh(move.replace("NEW_BROKERS", new.bootstrap))
+    company.await_alert("Omar")
+
+    company.kafka = new
+    company.sh(choose_offset.replace("TOPIC PARTITION", f"{company.topic} 0"))
+    company.complain("Lena")
+    company.await_reading()
+    assert len(company.ctl("cases")) == len(company.mails("ana")) == 3

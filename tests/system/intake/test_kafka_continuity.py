@@ -90,7 +90,8 @@ def test_a_silent_network_hides_no_recreated_topic_and_a_failover_needs_an_opera
     eventually(lambda: health(daemon) == "other-cluster" and "cluster accept" in told(receivers), "reading stops")
     assert daemon.ctl("status")["answers_read"] == 0
     daemon.ctl("cluster", "accept")
-    assert resume(env, daemon, receivers, topic, SECOND + mirrored) == [1, 2, 1]
+    await_alerts(receivers, FIRST + SECOND + mirrored)
+    assert len(daemon.ctl("cases")) == len(FIRST + SECOND + mirrored) and discontinuities(env, daemon) == [1, 2]
 
 
 def test_a_source_that_moves_reads_what_reached_its_new_topic_earlier(env: Env) -> None:

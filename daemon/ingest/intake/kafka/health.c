@@ -241,6 +241,11 @@ static void partition_look(const Intake *intake, const Partition *p, Finding *f)
         const KafkaHealth health = p->trouble != KAFKA_OK ? p->trouble : partition_progress(intake, p, why);
         if (health == KAFKA_OK)
                 return;
+        if (health == KAFKA_OFFSET_GONE && p->next_offset < 0) { /* one text names all such partitions */
+                if (strcmp(f->text, p->why) != 0)
+                        finding_add(f, health, trouble_rank(health), p->why);
+                return;
+        }
         snprintf(text, sizeof text, "partition %d of topic \"" TEXT_F "\": %s", p->number, TEXT_ARG(p->topic->name),
                  p->trouble != KAFKA_OK ? p->why : why);
         finding_add(f, health, trouble_rank(health), text);

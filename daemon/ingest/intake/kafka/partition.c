@@ -242,7 +242,10 @@ Anchor intake_anchor(const Intake *intake, Text topic, int32_t partition)
 static void partition_blame(Partition *p, KafkaHealth trouble, const char *why)
 {
         p->trouble = trouble;
-        snprintf(p->why, sizeof p->why, "at offset %" PRId64 ": %s", p->next_offset, why);
+        if (p->next_offset < 0)
+                snprintf(p->why, sizeof p->why, "%s", why);
+        else
+                snprintf(p->why, sizeof p->why, "at offset %" PRId64 ": %s", p->next_offset, why);
 }
 
 /* librdkafka delivers this error even if the partition was assigned another offset since, and may deliver it twice. An error
@@ -499,6 +502,12 @@ bool intake_reads(const Intake *intake, Text topic, int32_t partition)
 {
         const Partition *p = partition_find(intake, topic, partition);
         return p && partition_is_ours(intake, p);
+}
+
+int32_t intake_partition_count(const Intake *intake, Text topic_name)
+{
+        const Topic *topic = intake_topic(intake, topic_name);
+        return topic ? topic->known_count : 0;
 }
 
 PartitionShare intake_share(const Intake *intake)

@@ -18,8 +18,8 @@ typedef enum PartitionState {
 } PartitionState;
 
 enum {
-        TROUBLE_BYTES = 384,
-        HEALTH_TEXT_BYTES = 512,
+        TROUBLE_BYTES = 896,
+        HEALTH_TEXT_BYTES = 1024,
         CAUSE_BYTES_MAX = 320, /* of librdkafka's words */
 };
 

@@ -461,7 +461,7 @@ static const Column DEAD_LETTER[] = {
 static const Column KAFKA_OFFSET[] = {
         { OF(OffsetRow, topic), OURS, MEANS = "topic" },
         { OF(OffsetRow, partition), MEANS = "partition" },
-        { OF(OffsetRow, next_offset), MEANS = "next record to process" },
+        { OF(OffsetRow, next_offset), MEANS = "next record to process; -1 until you choose one after a move" },
         { OF(OffsetRow, generation), MEANS = "incremented by each offset reset" },
         { OF(OffsetRow, anchor_offset), .sql = "nullif(anchor_offset, -1)", MEANS = "last record read, if any" },
         { AS("anchor_at", OffsetRow, anchor_time), MEANS = "its time" },
