@@ -669,6 +669,16 @@ static bool is_reopened_on_day_off(const Situation *s)
         return false;
 }
 
+static bool is_reopened_with_first_deadline(const Situation *s)
+{
+        for (int i = 0; i < s->count; i++) {
+                const CaseEvent *e = &s->events[i].event;
+                if (e->kind == EVENT_REOPEN && text_is(e->by, "survey") && wall_before(e->submitted_at, e->at))
+                        return true;
+        }
+        return false;
+}
+
 static bool covers_day_off(const Txn *tx, const Delivery *row)
 {
         const Person *meant =
@@ -847,6 +857,7 @@ static const BehaviourChange CHANGES[] = {
         { "0.7.0", REWORDED, "lost", customer_wants_answer_or_rejects, "the notice of a loss quotes the customer's message" },
         { "0.7.0", MOVED | DROPPED | LISTED | REWORDED | CASELESS, "*", scenario_has_long_outage, "messages that an outage has failed are sent again, and escalations wait for the alert" },
         { "0.7.0", MOVED | DROPPED | REWORDED | FIELD, ESCALATION "|alert-failed|list|level|due|held", has_late_alert, "least_notice counts from the first message that reaches the owner" },
+        { "0.7.0", MOVED | DROPPED | REWORDED | FIELD | DIVERGES, "alert|" ESCALATION "|" SCHEDULE, is_reopened_with_first_deadline, "a withdrawn case that reopens before its deadline resumes that deadline" },
 };
 static const BehaviourChange HELP = { "0.7.0", .applies = has_request_for_substitute, .text = SUBSTITUTE_ANSWERS };
 static const BehaviourChange QUEUE = { "0.4.0", .text = "the work queue has another order, and more kinds of work" };

@@ -185,6 +185,18 @@ static int escalation_follow(Txn *tx, Subject *s, const Growth *g, CaseEvent *ev
         return r < 0 ? r : 1;
 }
 
+/* Returns the time from which a case that an edit reopens counts its deadline. If the customer withdrew and is back before
+ * the first deadline, that deadline resumes: a connector that repeats old versions must not postpone it. A stricter
+ * policy may still give an earlier one. */
+static WallTime reopening_time(const Txn *tx, const Subject *s)
+{
+        const Case *c = &s->c;
+        const bool is_withdrawn_uncontacted = text_is(c->outcome, outcome_text(OUTCOME_WITHDRAWN)) && !wall_is_set(c->contacted_at);
+        if (!is_withdrawn_uncontacted || !wall_before(tx->now, c->window_ends_at))
+                return tx->now;
+        return wall_before(ladder_deadline(&s->scene, tx->now), c->window_ends_at) ? tx->now : c->submitted_at;
+}
+
 static int case_follow(Txn *tx, Subject *s, const Growth *g)
 {
         CaseOutcome outcome;
@@ -231,7 +243,7 @@ static int case_follow(Txn *tx, Subject *s, const Growth *g)
         if (r >= 0)
                 r = case_apply(tx, s, &event, &outcome);
         if (r >= 0 && goes_on && !is_spared)
-                return case_reopen(tx, s, event.by, tx->now);
+                return case_reopen(tx, s, event.by, reopening_time(tx, s));
         CaseEvent close = { .by = event.by, .outcome = g->declines ? OUTCOME_DECLINED : OUTCOME_WITHDRAWN };
         return r >= 0 && ends ? case_close(tx, s, &close, MESSAGE_CHANGED) : r;
 }
