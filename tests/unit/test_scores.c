@@ -75,12 +75,12 @@ static void each_score_of_a_response_in_pages_counts_once(void **state UNUSED)
 
 static void a_repeat_is_recognised_throughout_the_documented_window(void **state UNUSED)
 {
-        for (int id = 0; id < 3 * SCORE_RECENT_IDS; id++) {
+        for (int id = 0; id < 3 * RECENT_IDS; id++) {
                 add(id, "\"nps\": 9");
-                if (id >= SCORE_RECENT_IDS && id % 1000 == 0)
-                        add(id - SCORE_RECENT_IDS + 20, "\"nps\": 9");
+                if (id >= RECENT_IDS && id % 1000 == 0)
+                        add(id - RECENT_IDS + 20, "\"nps\": 9");
         }
-        assert_int_equal(taken().responses, 3 * SCORE_RECENT_IDS);
+        assert_int_equal(taken().responses, 3 * RECENT_IDS);
 }
 
 static void what_was_rolled_back_counts_when_it_is_read_again(void **state UNUSED)

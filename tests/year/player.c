@@ -194,8 +194,8 @@ static int deliver(const Text *words)
         if (batch->input_count > 0 && batch->inputs[0].kind == INPUT_RESPONSE)
                 arrival_describe(how, place.record_time, &batch->inputs[0].response.kept);
         if (text_is(how, "lost")) {
-                observer_discard_counts(observer);
                 stage.batch = batch_free(stage.batch);
+                must(stage_reload_counts(&stage) >= 0);
         }
         return stage_turn(&stage);
 }

@@ -77,6 +77,20 @@ int stage_instance_start(Stage *s, size_t instance)
         return r;
 }
 
+int stage_reload_counts(Stage *s)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(4096);
+        StoredIds stored;
+        observer_discard_counts(s->classifier->observer);
+        const int r = recent_ids_read(s->session, 0, arena, &stored);
+        if (r < 0) {
+                s->fault = arena_textf(s->arena, "could not read the database: %s", store_error(session_store(s->session)));
+                return r;
+        }
+        observer_load_ids(s->classifier->observer, &stored);
+        return 0;
+}
+
 int stage_start(Stage *s, const char *path)
 {
         int r = 0;
@@ -88,7 +102,7 @@ int stage_start(Stage *s, const char *path)
                 s->classifier = classifier_new(observer_new());
         for (size_t i = 0; i < MAX_OF(s->instance_count, (size_t)1) && r >= 0; i++)
                 r = stage_instance_start(s, i);
-        return r;
+        return r < 0 ? r : stage_reload_counts(s);
 }
 
 int stage_adopt(Stage *s, const Config *config, Text *reterr_message)

@@ -166,8 +166,12 @@ static TallyList response_tallies_make(Observer *observer, Classification *c, Ar
         const WallTime at = survey_record_time_capped(record);
         const Tally of_source = { TALLY_SOURCE, record->source->name, zone_day(record->config->zone, at), 1,
                                   .unhappy = c->kind == RECORD_FLAGGED };
-        if (record->config->signals.reader_count > 0)
-                return signal_tallies(c, of_source, at, scratch);
+        if (record->config->signals.reader_count > 0) {
+                /* A flagged response is stored, so the writer knows whether it is new, even if it was satisfied before. */
+                const bool was_tallied = score_counter_note_tallied(observer->scores, &c->response);
+                return was_tallied && c->kind != RECORD_FLAGGED ? (TallyList){ 0 }
+                                                                : signal_tallies(c, of_source, at, scratch);
+        }
 
         /* Without signals, only the audit reads this count. It looks for a silent source, so repeats do no harm. */
         tally_set_add(&observer->tallies, &of_source, observer->tally_memory);
@@ -228,4 +232,9 @@ void observer_discard_counts(Observer *observer)
 {
         tallies_clear(observer);
         score_counter_discard(observer->scores);
+}
+
+void observer_load_ids(Observer *observer, const StoredIds *stored)
+{
+        score_counter_load_ids(observer->scores, stored);
 }

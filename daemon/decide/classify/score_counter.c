@@ -8,8 +8,6 @@
 
 enum {
         CELLS_MAX = 4096,
-        RECENT_SLOTS = 2 * SCORE_RECENT_IDS,
-        KIND_BITS = (1 << SCORE_KIND_MAX) - 1,
 };
 
 _Static_assert(FIELD_NPS + SCORE_CSAT == FIELD_CSAT && FIELD_NPS + SCORE_CES == FIELD_CES, "same order");
@@ -26,10 +24,7 @@ struct ScoreCounter {
         CellEntry *buckets[CELLS_MAX], *newest;
         size_t count;
         ScoreList passed; /* Scores that go to the writer one by one. Only the list's `versions` are used. */
-        /* Two hash tables of recent response IDs. An entry's low bits say which kinds of score were counted. When
-         * the current table is half full, the other one is cleared and becomes current. */
-        uint64_t recent[2][RECENT_SLOTS];
-        size_t current, recent_count;
+        RecentIds *recent;
 };
 
 ScoreCounter *score_counter_new(void)
@@ -37,13 +32,16 @@ ScoreCounter *score_counter_new(void)
         ScoreCounter *counter = calloc(1, sizeof(*counter));
         must(counter);
         counter->memory = arena_new(16384);
+        counter->recent = recent_ids_new();
         return counter;
 }
 
 ScoreCounter *score_counter_free(ScoreCounter *counter)
 {
-        if (counter)
-                (void)arena_free(counter->memory);
+        if (!counter)
+                return NULL;
+        (void)arena_free(counter->memory);
+        (void)recent_ids_free(counter->recent);
         free(counter);
         return NULL;
 }
@@ -52,29 +50,6 @@ static uint64_t hash_with(uint64_t hash, Text text)
 {
         hash = (hash ^ text_hash(text)) * UINT64_C(0xd6e8feb86659fd93);
         return hash ^ hash >> 32;
-}
-
-static uint64_t *recent_slot(uint64_t table[static RECENT_SLOTS], uint64_t hash)
-{
-        size_t i = hash % RECENT_SLOTS;
-        while (table[i] != 0 && (table[i] ^ hash) > KIND_BITS)
-                i = (i + 1) % RECENT_SLOTS;
-        return &table[i];
-}
-
-/* Records that these kinds of score are counted for the response. Returns the kinds that were counted before. */
-static unsigned recent_kinds_test_and_set(ScoreCounter *counter, uint64_t hash, unsigned kinds)
-{
-        if (counter->recent_count == SCORE_RECENT_IDS) {
-                counter->current ^= 1;
-                counter->recent_count = 0;
-                memset(counter->recent[counter->current], 0, sizeof(counter->recent[0]));
-        }
-        uint64_t *slot = recent_slot(counter->recent[counter->current], hash);
-        const unsigned before = (*slot ? *slot : *recent_slot(counter->recent[counter->current ^ 1], hash)) & KIND_BITS;
-        counter->recent_count += *slot == 0;
-        *slot = (hash & ~(uint64_t)KIND_BITS) | before | kinds;
-        return before;
 }
 
 static Text name_truncate(Text text)
@@ -200,10 +175,8 @@ static ScoreCell *cell_find_or_add(ScoreCounter *counter, const Config *config, 
 void score_counter_add(ScoreCounter *counter, const Config *config, Response *r, WallTime now)
 {
         const FieldPlace *const *places = &r->source->place_of[FIELD_NPS];
-        const uint64_t of_source = hash_with(0, r->source->name), of_id = hash_with(of_source, r->id);
-        /* The tables rarely stay in the processor's cache; they are loaded while the fields are read. */
-        __builtin_prefetch(&counter->recent[0][of_id % RECENT_SLOTS]);
-        __builtin_prefetch(&counter->recent[1][of_id % RECENT_SLOTS]);
+        const uint64_t of_source = hash_with(0, r->source->name);
+        const uint64_t of_id = recent_ids_hash(counter->recent, of_source, r->id);
         unsigned kinds = 0;
         for (ScoreKind kind = 0; kind < SCORE_KIND_MAX; kind++)
                 if (places[kind] && places[kind]->has_scale &&
@@ -216,7 +189,7 @@ void score_counter_add(ScoreCounter *counter, const Config *config, Response *r,
                 return;
         }
         const uint64_t of_cell = cell_hash(config, r, of_source, now);
-        const unsigned before = recent_kinds_test_and_set(counter, of_id, kinds);
+        const unsigned before = recent_ids_test_and_set(counter->recent, of_id, kinds) & ~(unsigned)RECENT_TALLIES;
         kinds &= ~before;
         if (kinds == 0)
                 return;
@@ -228,9 +201,15 @@ void score_counter_add(ScoreCounter *counter, const Config *config, Response *r,
                                   places[kind]->scale_min, places[kind]->scale_max);
 }
 
+bool score_counter_note_tallied(ScoreCounter *counter, const Response *r)
+{
+        const uint64_t of_id = recent_ids_hash(counter->recent, hash_with(0, r->source->name), r->id);
+        return (recent_ids_test_and_set(counter->recent, of_id, RECENT_TALLIES) & RECENT_TALLIES) != 0;
+}
+
 bool score_counter_is_full(const ScoreCounter *counter)
 {
-        return counter->count + counter->passed.version_count >= CELLS_MAX;
+        return counter->count + counter->passed.version_count >= CELLS_MAX || recent_ids_is_full(counter->recent);
 }
 
 static void cells_clear(ScoreCounter *counter)
@@ -255,12 +234,17 @@ void score_counter_move(ScoreCounter *counter, ScoreList *to, Arena *arena)
                 version->id = arena_text(arena, version->id);
                 names_copy(&version->cell, arena);
         }
+        recent_ids_move(counter->recent, to, arena);
         cells_clear(counter);
 }
 
 void score_counter_discard(ScoreCounter *counter)
 {
         cells_clear(counter);
-        memset(counter->recent, 0, sizeof(counter->recent));
-        counter->recent_count = 0;
+        recent_ids_discard(counter->recent);
+}
+
+void score_counter_load_ids(ScoreCounter *counter, const StoredIds *stored)
+{
+        recent_ids_load(counter->recent, stored);
 }

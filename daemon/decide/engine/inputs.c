@@ -6,6 +6,7 @@
 #include "cases/prefetch.h"
 #include "cases/review.h"
 #include "cases/survey.h"
+#include "classify/recent_ids.h"
 #include "dead_letters.h"
 #include "jobs/downtime.h"
 #include "jobs/jobs.h"
@@ -44,6 +45,9 @@ int offsets_store(Txn *tx)
                         return r;
         }
         r = store_scores_add(tx->store, &tx->batch->scores);
+        if (r < 0)
+                return r;
+        r = store_counted_ids_add(tx->store, tx->batch->scores.ids, RECENT_ENTRIES_STORED);
         if (r < 0)
                 return r;
         r = downtime_count_responses(tx);

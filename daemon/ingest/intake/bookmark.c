@@ -90,13 +90,22 @@ static void footing_run(void *userdata, Session *session, WallTime now UNUSED)
                 footing->moved_topics = arena_join(footing->arena, marked_before, footing->moved_topics);
         if (footing->offset_count >= 0)
                 footing->suspect_count = store_attempts(session_store(session), footing->arena, &footing->suspects);
+        /* The IDs are read last, so that they include all that was counted before these offsets. */
+        if (footing->offset_count >= 0 && footing->suspect_count >= 0)
+                footing->counted_error = recent_ids_read(session, 0, footing->arena, &footing->counted);
 }
 
 static int footing_take(Feed *f)
 {
         Footing *footing = &f->footing;
         int r = MIN_OF(footing->offset_count, footing->suspect_count);
+        if (r >= 0)
+                r = footing->counted_error;
         f->is_continued = r >= 0 && !footing->is_stale;
+        if (f->is_continued) {
+                observer_load_ids(f->classifier->observer, &footing->counted);
+                f->counted_position = footing->counted.position;
+        }
         for (int i = 0; f->is_continued && i < footing->offset_count; i++)
                 (void)bookmark_add(f, &footing->offsets[i]);
         if (f->is_continued) {

@@ -123,6 +123,8 @@ typedef struct Footing {
         Place *suspects;
         Text cluster, moved_topics;
         int offset_count, suspect_count; /* or errors */
+        StoredIds counted;
+        int counted_error;
         bool is_stale;                   /* others may have written since it was asked for */
 } Footing;
 
@@ -134,6 +136,8 @@ typedef struct GroupCensus {
         OffsetRow *offsets;
         int offset_count;
         int64_t gaps, gap_records;
+        int64_t counted_after; /* Feed.counted_position when the census began */
+        StoredIds counted;     /* the responses that any instance has counted since then */
         Text cluster, passed;
         bool is_passed_stale; /* this instance has changed it since */
         int64_t read;    /* partitions, as the instances say */
@@ -209,6 +213,7 @@ struct Feed {
         MonoTime all_read_at; /* or it could not be known */
 
         Footing footing;
+        int64_t counted_position; /* The observer has loaded the stored response IDs up to here. */
         Arena *bookmark_memory;
         Bookmark *bookmarks;
         size_t bookmark_count, bookmark_capacity;

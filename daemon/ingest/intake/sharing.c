@@ -96,6 +96,8 @@ static void census_run(void *userdata, Session *session, WallTime now)
         if (r >= 0)
                 r = store_meta_get(store, PASSED_KEY, c->arena, &c->passed);
         if (r >= 0)
+                r = recent_ids_read(session, c->counted_after, c->arena, &c->counted);
+        if (r >= 0)
                 r = readers_count(c, store, now);
         c->error = MIN_OF(r, 0);
 }
@@ -114,6 +116,15 @@ static void offsets_follow(Feed *f, const GroupCensus *c)
                 else if (!is_own)
                         bookmark_follow(f, row);
         }
+}
+
+/* A record without a key may be repeated in another partition, which another instance reads. */
+static void counted_ids_follow(Feed *f, const GroupCensus *c)
+{
+        if (!f->is_continued || f->counted_position != c->counted_after)
+                return;
+        observer_load_ids(f->classifier->observer, &c->counted);
+        f->counted_position = c->counted.position;
 }
 
 /* A rebalance is asked for all the same: brokers make none for a static member that comes back with other topics. */
@@ -144,6 +155,7 @@ static void census_done(void *userdata)
                 offsets_follow(f, c);
                 if (f->is_continued && cluster_differs(f, c->cluster)) /* accepted at another instance */
                         feed_forget(f);
+                counted_ids_follow(f, c);
                 if (!c->is_passed_stale)
                         passed_set(f, c->passed);
                 f->gaps = c->gaps;
@@ -158,6 +170,6 @@ void census_ask(Feed *f)
 {
         if (f->census.arena)
                 return;
-        f->census = (GroupCensus){ .arena = arena_new(4096), .is_for_reread = f->reread_waits };
+        f->census = (GroupCensus){ .arena = arena_new(4096), .is_for_reread = f->reread_waits, .counted_after = f->counted_position };
         viewer_ask_short(f->viewer, f->config, (Call){ .run = census_run, .done = census_done, .userdata = f });
 }

@@ -50,3 +50,24 @@ int store_score_versions_expire(Store *store, WallTime before, size_t limit)
 {
         return statement_run(store->db, &SQL_SCORE_VERSIONS_EXPIRE, NULL, VALUES(V_TIME(before), V_INTEGER(limit)));
 }
+
+#define NEWEST_POSITION "coalesce((SELECT max(position) FROM counted_ids), 0)"
+STATEMENT(SQL_COUNTED_IDS_ADD, KEYED, "INSERT INTO counted_ids (position, entries) VALUES (" NEWEST_POSITION " + ?, ?)");
+STATEMENT(SQL_COUNTED_IDS_PRUNE, KEYED, "DELETE FROM counted_ids WHERE position <= " NEWEST_POSITION " - ?");
+
+int store_counted_ids_add(Store *store, Text entries, int64_t kept)
+{
+        const size_t count = entries.len / sizeof(uint64_t);
+        if (count == 0)
+                return 0;
+        const int r = statement_run(store->db, &SQL_COUNTED_IDS_ADD, NULL,
+                                    VALUES(V_INTEGER(count), { BOUND_BYTES, .text = entries }));
+        return r < 0 ? r : statement_run(store->db, &SQL_COUNTED_IDS_PRUNE, NULL, VALUES(V_INTEGER(kept)));
+}
+
+STATEMENT(SQL_COUNTED_IDS, KEYED, "SELECT {counted_ids} FROM counted_ids WHERE position > ? ORDER BY position");
+
+int store_counted_ids(Store *store, int64_t after, Arena *arena, CountedIds **ret_rows)
+{
+        return rows_find(store->db, &SQL_COUNTED_IDS, VALUES(V_INTEGER(after)), arena, ret_rows);
+}

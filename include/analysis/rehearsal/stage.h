@@ -71,6 +71,8 @@ typedef struct Stage {
 /* path: of the store; NULL: one that is thrown away. Once more it is a start after kill -9: what was on its way is
  * forgotten. */
 int stage_start(Stage *s, const char *path) MUST_CHECK;
+/* Discards the counts that are not committed, and loads the IDs of the counted responses, as a daemon does. */
+int stage_reload_counts(Stage *s) MUST_CHECK;
 void stage_end(Stage *s); /* also one that has not started */
 
 /* What comes from now on comes to this instance, or to the next one that works. */

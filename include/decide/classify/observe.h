@@ -9,6 +9,7 @@
 #pragma once
 
 #include "classify/classify.h"
+#include "classify/recent_ids.h"
 #include "rules/fit.h"
 #include "txn/batch.h"
 
@@ -36,3 +37,6 @@ void observer_move_counts(Observer *observer, Batch *batch);
 
 /* Discards the collected counts. Call it when the uncommitted records are going to be read again. */
 void observer_discard_counts(Observer *observer);
+
+/* Tells the observer which responses the database has counted. Call it before the first record, and after a discard. */
+void observer_load_ids(Observer *observer, const StoredIds *stored);

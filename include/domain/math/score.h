@@ -57,6 +57,7 @@ typedef struct ScoreList {
         size_t count, capacity;
         ScoreVersion *versions; /* Responses from sources with `updates`, in the order read. The cells do not count them. */
         size_t version_count, version_capacity;
+        Text ids; /* The hashed IDs of the responses that were counted: see classify/recent_ids.h. */
 } ScoreList;
 
 /* Returns the value's position on its scale, clamped to 0..1. */

@@ -19,3 +19,14 @@ int store_score_version_find(Store *store, Text mark, Arena *arena, ScoreVersion
 int store_score_version_save(Store *store, const ScoreVersion *version) MUST_CHECK;
 /* Deletes at most `limit` versions whose editing period ended before that time. */
 int store_score_versions_expire(Store *store, WallTime before, size_t limit) MUST_CHECK;
+
+/* The hashed IDs that one transaction has counted: see classify/recent_ids.h. */
+typedef struct CountedIds {
+        int64_t position; /* how many entries had ever been stored, including these */
+        Text entries;     /* eight bytes each, little-endian */
+} CountedIds;
+
+/* Appends the entries as one row, and deletes the rows that have none of the newest `kept` entries. */
+int store_counted_ids_add(Store *store, Text entries, int64_t kept) MUST_CHECK;
+/* Lists the rows after that position, oldest first, and returns their count. It also works outside a transaction. */
+int store_counted_ids(Store *store, int64_t after, Arena *arena, CountedIds **ret_rows) MUST_CHECK;

@@ -924,6 +924,11 @@ const char *const schema_migrations[] = {
         /* Release 0.7.0 reported numbers such as "950.000" as unreadable. The problem ends if it names no other fault. */
         "DELETE FROM problem_log WHERE name = 'score_unreadable' AND detail LIKE '%if 1.200 means%' AND "
         OCCURRENCES("detail", "if 1.200 means") " = " OCCURRENCES("detail", "most recently at") ";",
+
+        /* version 37 */
+        "CREATE TABLE counted_ids ("
+        " position INTEGER PRIMARY KEY,"
+        " entries BLOB NOT NULL) STRICT;",
 };
 /* clang-format on */
 

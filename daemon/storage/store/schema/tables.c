@@ -31,6 +31,7 @@
 #include "store/responses.h"
 #include "store/retention.h"
 #include "store/schema.h"
+#include "store/scores.h"
 #include "store/tallies.h"
 
 /* clang-format off */
@@ -850,6 +851,11 @@ static const Column NAME[] = { { .name = "text", OURS } };
 
 /* ---- parts of rows ---------------------------------------------------------------------------------------------- */
 
+static const Column COUNTED_IDS[] = {
+        { OF(CountedIds, position) },
+        { KEPT(COLUMN_BYTES, "entries", CountedIds, entries), OURS },
+};
+
 static const Column QUOTATION[] = {
         { OF(Quotation, case_number) },
         { OF(Quotation, channel), OURS },
@@ -913,6 +919,7 @@ const Table store_tables[] = {
         { TABLE(DIGEST, "digest", Digest, "digest"), "v_digest", "one row per digest, without its content" },
         { TABLE(SCORE, "score", ScoreCell, "day of scores"), "v_score", "daily score counts over all responses; sum the rows" },
         { TABLE(SCORE_VERSION, "score_version", ScoreVersion, "counted score") },
+        { TABLE(COUNTED_IDS, "counted_ids", CountedIds, "list of counted responses") },
         { TABLE(GATE, "gate", GateRow, "gate") },
         { TABLE(PASSED, "passed", GateRow, "message") },
         { TABLE(SWEEP, "sweep", SweepRow, "sweep") },
