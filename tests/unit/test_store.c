@@ -413,11 +413,11 @@ static void the_list_of_what_is_overdue_is_as_long_as_its_figure(void **state UN
                 add(&c);
         }
         commit();
-        assert_listed((CaseFilter){ .state = STATE_FILTER_OVERDUE, .now = NOON }, " 11 9 8 6 1");
-        assert_listed((CaseFilter){ .state = STATE_FILTER_OVERDUE, .now = NOON, .customer = TEXT("c-7") }, " 11 9 8 6");
-        assert_int_equal(counts_at(NOON).overdue, 5);
+        assert_listed((CaseFilter){ .state = STATE_FILTER_OVERDUE, .now = NOON }, " 9 6 1");
+        assert_listed((CaseFilter){ .state = STATE_FILTER_OVERDUE, .now = NOON, .customer = TEXT("c-7") }, " 9 6");
+        assert_int_equal(counts_at(NOON).overdue, 3);
         assert_int_equal(counts_at(noon_plus(-50)).overdue, 1);
-        assert_int_equal(counts_at(NOON).overdue, 5);
+        assert_int_equal(counts_at(NOON).overdue, 3);
 }
 
 /* ---- events ----------------------------------------------------------------------------------------------------- */

@@ -116,7 +116,8 @@ static void account_add_case(AccountScan *scan, const AccountRow *row, const Fac
                 account->latest_at = row->latest_at;
         }
         account->open += is_open;
-        account->overdue += row->state == CASE_OPEN && wall_before(row->call_by, scan->query->filter.now);
+        const bool is_waiting = row->state == CASE_OPEN && wall_is_set(row->call_by);
+        account->overdue += is_waiting && wall_before(row->call_by, scan->query->filter.now);
         if (is_open)
                 owner_add(account, f->owner, scan->arena);
         if (f->value.number > 0 && (is_open || !f->has_own_value))

@@ -679,6 +679,11 @@ static bool is_reopened_with_first_deadline(const Situation *s)
         return false;
 }
 
+static bool was_too_old(const Situation *s)
+{
+        return s->count > 0 && s->events[s->count - 1].event.mode == MODE_TOO_OLD;
+}
+
 static bool covers_day_off(const Txn *tx, const Delivery *row)
 {
         const Person *meant =
@@ -858,6 +863,7 @@ static const BehaviourChange CHANGES[] = {
         { "0.7.0", MOVED | DROPPED | LISTED | REWORDED | CASELESS, "*", scenario_has_long_outage, "messages that an outage has failed are sent again, and escalations wait for the alert" },
         { "0.7.0", MOVED | DROPPED | REWORDED | FIELD, ESCALATION "|alert-failed|list|level|due|held", has_late_alert, "least_notice counts from the first message that reaches the owner" },
         { "0.7.0", MOVED | DROPPED | REWORDED | FIELD | DIVERGES, "alert|" ESCALATION "|" SCHEDULE, is_reopened_with_first_deadline, "a withdrawn case that reopens before its deadline resumes that deadline" },
+        { "0.7.0", FIELD, "overdue", was_too_old, "a too-old case is never overdue" },
 };
 static const BehaviourChange HELP = { "0.7.0", .applies = has_request_for_substitute, .text = SUBSTITUTE_ANSWERS };
 static const BehaviourChange QUEUE = { "0.4.0", .text = "the work queue has another order, and more kinds of work" };

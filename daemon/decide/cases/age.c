@@ -37,3 +37,12 @@ int age_check(Txn *tx, const KeptResponse *kept, WallTime given_at, bool *ret_is
         *ret_is_too_old = is_too_old;
         return 0;
 }
+
+int age_is_history(Txn *tx, const Response *response)
+{
+        const int r = tx->history.source == response->source ? 0 : backlog_cutoff_load(tx, response->source);
+        if (r < 0)
+                return r;
+        const bool has_started = tx->history.ends_at.us != WALL_NEVER.us;
+        return has_started && wall_before(response->submitted, tx->history.ends_at);
+}

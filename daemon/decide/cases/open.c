@@ -13,11 +13,13 @@
  */
 #include "cases/open.h"
 
+#include "cases/age.h"
 #include "cases/erasure.h"
 #include "cases/events.h"
 #include "cases/owners.h"
 #include "classify/classify.h"
 #include "opening.h"
+#include "store/reporting.h"
 
 /* A request by staff is live even on a shadow route, where nobody would ever see it. It has no cooldown, because a
  * customer who gets in touch expects a call, however recent the last one was. */
@@ -165,6 +167,14 @@ static int opening_apply(Txn *tx, CaseOpening *o, CaseResult *ret)
         /* During a cooldown, the case that has just opened needs no call. */
         if (event->reached_in != 0 && event->has_steps) {
                 r = cooldown_close(tx, s, event->reached_in);
+                if (r < 0)
+                        return r;
+        }
+        const int is_history = o->mode == MODE_TOO_OLD ? age_is_history(tx, o->request->response) : 0;
+        if (is_history < 0)
+                return is_history;
+        if (is_history && state_before == CASE_NEW) {
+                r = store_case_mark_history(tx->store, s->c.number);
                 if (r < 0)
                         return r;
         }

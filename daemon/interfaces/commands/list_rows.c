@@ -18,7 +18,7 @@ static const char *status_phrase(const Case *c, WallTime now)
                 return PHRASE("Contacted");
         if (case_is_overdue(c, now))
                 return PHRASE("Overdue");
-        if (c->mode == MODE_UNIT || case_mode_tells_nobody(c->mode))
+        if (c->mode != MODE_LIVE)
                 return PHRASE("Open");
         return PHRASE("Waiting for a call");
 }

@@ -62,14 +62,20 @@ bool fact_was_promised(const Fact *f)
         return f->mode == MODE_LIVE || f->mode == MODE_TOO_OLD;
 }
 
+static bool has_deadline(const Fact *f)
+{
+        return !f->is_history || f->is_reopening;
+}
+
 bool fact_is_excused(const Fact *f)
 {
-        return wall_is_set(f->deadline.waived_at);
+        return has_deadline(f) && wall_is_set(f->deadline.waived_at);
 }
 
 bool fact_is_delayed(const Fact *f)
 {
-        return !f->is_reopening && (f->mode == MODE_TOO_OLD || f->our_delay.us > 15 * SPAN_MINUTE.us);
+        const bool was_late = f->mode == MODE_TOO_OLD || f->our_delay.us > 15 * SPAN_MINUTE.us;
+        return was_late && has_deadline(f) && !f->is_reopening;
 }
 
 Fact fact_of_deadline(const Fact *f, size_t index)
@@ -112,7 +118,7 @@ static void times_value(const Fact *f, WallTime now, double *v)
 static void resolution_value(const Fact *f, WallTime now, double *v)
 {
         const WallTime end = wall_is_set(f->closed_at) ? f->closed_at : now;
-        if (wall_is_set(f->reached_at))
+        if (wall_is_set(f->reached_at) && !f->is_history)
                 v[FIGURE_RESOLUTION] = seconds_between(f->asked_at, end);
 }
 
@@ -173,7 +179,8 @@ void fact_values(const Fact *f, FactPart parts, WallTime now, double ret[static 
 {
         for (int i = 0; i < FIGURE_MAX; i++)
                 ret[i] = NAN;
-        if ((parts & PART_DEADLINE) && !fact_is_excused(f))
+        const bool deadline_counts = has_deadline(f) && !fact_is_excused(f);
+        if ((parts & PART_DEADLINE) && deadline_counts)
                 times_value(f, now, ret);
         if (parts & PART_ATTEMPT)
                 resolution_values(f, now, ret);

@@ -18,7 +18,7 @@ enum {
 #define ITEMS(type) EITHER("SELECT value FROM json_each(?)", "SELECT json_array_elements_text(?::json)::" type)
 /* A test of each row, which uses no index. PostgreSQL hashes this list, whereas it would search that of AMONG() linearly. */
 #define IS_LISTED(column, type) EITHER("+", "(") column " IN (" ITEMS(type) EITHER(")", ")) IS TRUE")
-#define IS_WAITING "state = " N_CASE_OPEN " AND " NEEDS_CALL " AND is_drill = 0"
+#define IS_WAITING "state = " N_CASE_OPEN " AND mode = " N_MODE_LIVE " AND is_drill = 0"
 /* clang-format off */
 #define URGENCY                                                                                       \
         "CASE WHEN state = " N_CASE_CLOSED " THEN 2000000000000000000 - number "                      \
@@ -380,7 +380,8 @@ int store_scan_cases(Store *store, const CaseFilter *filter, ScanVisitor visit_k
         "cases.number) END, asked_at)"
 /* clang-format off */
 #define ACCOUNT_COLUMNS \
-        REVENUE_COLUMNS, { OF(AccountRow, state), .end = CASE_STATE_MAX }, { AS(CALL_BY, AccountRow, call_by) }, \
+        REVENUE_COLUMNS, { OF(AccountRow, state), .end = CASE_STATE_MAX }, \
+        { AS("CASE WHEN mode = " N_MODE_LIVE " THEN " CALL_BY " END", AccountRow, call_by) }, \
         { AS(LATEST_RESPONSE, AccountRow, latest_at) }
 /* clang-format on */
 _Static_assert(offsetof(AccountRow, fact) == 0, "for REVENUE_COLUMNS");

@@ -103,13 +103,11 @@ void counters_add_delivery(Store *store, int64_t by, DeliveryState state)
 
 /* This count uses an index that cannot tell drills from other cases. Only the last drill can be open, so it is
  * subtracted. */
-#define OVERDUE_BETWEEN                                            \
-        IS_UNCLOSED " AND state = " N_CASE_OPEN " AND " NEEDS_CALL \
-                    " AND window_ends_at >= ?1 AND window_ends_at < ?2 AND agreed_until IS NULL"
+#define OVERDUE_BETWEEN IS_OPEN_AND_LIVE " AND window_ends_at >= ?1 AND window_ends_at < ?2 AND agreed_until IS NULL"
 STATEMENT(SQL_CASES_OVERDUE_BETWEEN, KEYED,
           "SELECT count(*) - (SELECT count(*) FROM cases WHERE number = (SELECT max(case_number) FROM drill) "
           "AND " OVERDUE_BETWEEN ") + (SELECT count(*) FROM cases WHERE agreed_until >= ?1 AND agreed_until < ?2 "
-          "AND " NOT_BY("mode") " IN (" CALL_MODES ") AND is_drill = 0) FROM cases WHERE " OVERDUE_BETWEEN);
+          "AND " NOT_BY("mode") " = " N_MODE_LIVE " AND is_drill = 0) FROM cases WHERE " OVERDUE_BETWEEN);
 
 /* Brings the overdue count forward to now, or back if the clock was set back. This need not be stored: whoever loads
  * the row repeats the update. */

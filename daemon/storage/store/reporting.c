@@ -51,7 +51,8 @@ const Codec outcome_codec = { .read = outcome_read };
 /* clang-format off */
 ROW_TYPE(FACT, "case", Fact, VALUE_COLUMNS, { AS("first_mode", Fact, mode), .end = MODE_MAX }, { OF(Fact, promised_at) },
          { AS("first_contact_at", Fact, reached_at) }, { OF(Fact, closed_at) },
-         { AS("CASE WHEN state = " N_CASE_OPEN " AND " NEEDS_CALL " THEN " CALL_BY " END", Fact, waits_until) },
+         { AS("CASE WHEN state = " N_CASE_OPEN " AND mode = " N_MODE_LIVE " THEN " CALL_BY " END", Fact, waits_until) },
+         { AS(TYPED("CASE WHEN " IS_HISTORY " THEN 1 ELSE 0 END", "bigint"), Fact, is_history) },
          { AS("CASE WHEN state = " N_CASE_CONTACTED " AND " NEEDS_CALL " THEN contacted_at END",
               Fact, contacted_since) },
          { OF(Fact, resolve_by) }, { OF(Fact, customer_asked_at) }, { AS("lacks_time", Fact, deadline.lacks_time) },
@@ -141,7 +142,7 @@ int store_losses(Store *store, WallTime since, WallTime until, bool with_fields,
 }
 
 STATEMENT(SQL_FACTS_WAITING, SCAN, FACTS_WHERE IS_UNCLOSED " AND " IS_OPEN_OR_CONTACTED " AND " NEEDS_CALL
-          " AND NOT " IS_ASKED,
+          " AND (mode = " N_MODE_LIVE " OR state = " N_CASE_CONTACTED ") AND NOT " IS_ASKED,
           .rows = &FACT);
 
 int store_facts_waiting(Store *store, WallTime from, WallTime until, bool with_fields, FactVisit visit, void *userdata)
@@ -219,6 +220,13 @@ int store_actions_in_cases_involving(Store *store, Text person, WallTime from, W
                      : rows_find(store->db, &SQL_ACTS_INVOLVING,
                                  VALUES(V_INTEGER(range.first), V_INTEGER(range.last), V_TEXT(person)), arena,
                                  ret_rows);
+}
+
+STATEMENT(SQL_CASE_MARK_HISTORY, KEYED, "UPDATE cases SET is_history = 1 WHERE number = ?", .keeps_prefetched = true);
+
+int store_case_mark_history(Store *store, int64_t number)
+{
+        return statement_run(store->db, &SQL_CASE_MARK_HISTORY, NULL, VALUES(V_INTEGER(number)));
 }
 
 STATEMENT(SQL_CONTACT_SAMPLE, KEYED, "UPDATE cases SET sampled_at = ?, confirmation = " N_CONFIRMATION_ASKED

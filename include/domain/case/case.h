@@ -564,11 +564,10 @@ static inline WallTime case_call_by(const Case *c)
         return wall_is_set(c->agreed_until) ? c->agreed_until : c->window_ends_at;
 }
 
-/* Nobody has reached the customer in the time that they were promised. A shadow promises nothing. */
+/* Nobody has reached the customer in the time that they were promised. Only a live case asks anybody to call in time. */
 static inline bool case_is_overdue(const Case *c, WallTime now)
 {
-        return c->state == CASE_OPEN && !case_mode_tells_nobody(c->mode) && c->mode != MODE_UNIT && !c->is_drill &&
-               case_call_by(c).us < now.us;
+        return c->state == CASE_OPEN && c->mode == MODE_LIVE && !c->is_drill && case_call_by(c).us < now.us;
 }
 
 static inline bool case_is_unresolved(const Case *c, WallTime now)

@@ -90,6 +90,7 @@ extern const Codec outcome_codec; /* reads an Outcome; OUTCOME_MAX: none */
         VALUE_COLUMNS, { AS("CASE WHEN outcome = 'lost' THEN closed_at END", Fact, closed_at) },                 \
         { AS("CASE WHEN epoch > 1 THEN contacted_at END", Fact, contacted_at) },                                 \
         { CODED(resolutions_codec, "CASE WHEN epoch > 1 THEN resolutions END", Fact, resolutions) }
+#define IS_HISTORY "first_mode = " N_MODE_TOO_OLD " AND is_history = 1" /* see store_case_mark_history() */
 #define IS_FACT "is_drill = 0 AND first_mode <> " N_MODE_UNIT
 /* Reads `what` from the delivery that asked the customer "Is it resolved?". Among those of the case `number` whose
  * event's sequence satisfies `which`, it takes an accepted one, or else the last. */

@@ -23,6 +23,10 @@ int store_contact_confirm(Store *store, Text customer, WallTime said_at, bool wa
 /* Returns the customer's reply about the contact, a Confirmation. */
 int store_confirmation(Store *store, int64_t number) MUST_CHECK;
 
+/* Records that a too-old case is from before its source's first start. Nobody could have met its first deadline, so
+ * reports leave that out. The mark has no effect once the case has become live without a contact. */
+int store_case_mark_history(Store *store, int64_t number) MUST_CHECK;
+
 /* What an erasure by a release up to 0.6.0 has left on a case. Stored as value_repeats. */
 typedef enum ValueMark {
         MARK_NONE,
@@ -36,6 +40,7 @@ typedef enum ValueMark {
 typedef struct Fact {
         int64_t number;
         CaseMode mode;
+        bool is_history; /* see store_case_mark_history() */
         WallTime asked_at, promised_at, reached_at, closed_at, second_at;
         WallTime waits_until; /* when it becomes overdue; unset: it waits for no call */
         WallTime contacted_since; /* Set only if the case is in the state contacted, and is live or too old. */

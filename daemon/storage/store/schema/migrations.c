@@ -928,7 +928,14 @@ const char *const schema_migrations[] = {
         /* version 37 */
         "CREATE TABLE counted_ids ("
         " position INTEGER PRIMARY KEY,"
-        " entries BLOB NOT NULL) STRICT;",
+        " entries BLOB NOT NULL) STRICT;"
+        "ALTER TABLE cases ADD COLUMN is_history INTEGER NOT NULL DEFAULT 0;"
+        "UPDATE cases SET is_history = 1 WHERE first_mode = 2 AND asked_at < (SELECT CAST(started.value AS bigint) "
+        "FROM name JOIN meta AS topic ON topic.key = 'source_topic ' || name.text "
+        "JOIN meta AS started ON started.key = 'configured_at ' || topic.value WHERE name.number = cases.source);"
+        /* Too-old cases are no longer overdue. */
+        "UPDATE figure SET overdue = (SELECT count(*) FROM cases WHERE state < 3 AND state = 1 AND mode = 0 AND is_drill = 0 "
+        "AND coalesce(agreed_until, window_ends_at) < overdue_at);",
 };
 /* clang-format on */
 

@@ -133,8 +133,9 @@ static const Column CASES[] = {
         { OF(Case, first_contact_at), .back = "first_contact", MEANS = "first contact" },
         { VIEW("seconds_to_contact", "(contacted_at - submitted_at) / 1000000"),
           MEANS = "elapsed time from response to contact" },
-        { VIEW("is_in_time", TYPED("coalesce(agreed_at, contacted_at) <= window_ends_at", "int")),
-          MEANS = "1: reached, or an appointment agreed, by the deadline; null: neither yet" },
+        { VIEW("is_in_time", "CASE WHEN mode <> " N_MODE_TOO_OLD " OR is_history = 0 THEN "
+                             TYPED("coalesce(agreed_at, contacted_at) <= window_ends_at", "int") " END"),
+          MEANS = "1: reached, or an appointment agreed, by the deadline; null: neither yet, or history" },
         { OF(Case, attempts), .back = "attempts", MEANS = "unsuccessful attempts since the last opening" },
         { OF(Case, last_attempt_at), .back = "last_attempt", MEANS = "latest attempt" },
         { OF(Case, last_attempt_channel), OURS, .back = "last_channel", MEANS = "phone, visit, email, chat" },
@@ -201,12 +202,14 @@ static const Column CASES[] = {
 #define IS_ERASED_REPEAT                                                                                              \
         "forgotten_at IS NOT NULL AND outcome <> 'lost' AND EXISTS (SELECT 1 FROM cases AS other WHERE other.revenue_group = " \
         "f.revenue_group AND (other.forgotten_at IS NULL OR (other.forgotten_at, other.number) > (f.forgotten_at, f.number)))"
+#define UNLESS_HISTORY(value) "CASE WHEN NOT (" IS_HISTORY ") THEN " value " END"
 /* store/reporting.c reads the same columns. */
 static const Column FACT[] = {
         { VIEW("number", "number"), MEANS = "case number" },
         { VIEW("mode", "first_mode"), WORD(case_mode_text, MODE_MAX), MEANS = "as in v_case, at asked_at" },
         { VIEW_TIME("asked_at", "asked_at"), MEANS = "first response, or when an uncontacted case became live" },
-        { VIEW_TIME("promised_at", "promised_at"), MEANS = "its deadline, or an earlier one set by a more severe response" },
+        { VIEW_TIME("promised_at", UNLESS_HISTORY("promised_at")),
+          MEANS = "its deadline, or an earlier one set by a more severe response; null for history" },
         { VIEW_TIME("reached_at", "first_contact_at"), MEANS = "the first contact" },
         { VIEW_TIME("closed_at", "closed_at"), MEANS = "null: not closed" },
         { VIEW("rep", "coalesce(rep, owner)"),
@@ -244,13 +247,15 @@ static const Column FACT[] = {
         "CASE WHEN first_contact_at IS NULL AND closed_at <= promised_at AND outcome NOT IN ('unreachable', 'lost') THEN " \
         "closed_at END AS waived_at, coalesce(rep, owner) AS rep, rep_unit, lacks_time, NULL AS former, NULL AS former_unit, " \
         "our_delay, worked, " TYPED("NULL", "float8") " AS own_work FROM cases WHERE deadlines IS NULL AND " IS_FACT      \
+        " AND NOT (" IS_HISTORY ")"                                                                                       \
         " UNION ALL SELECT number, " EITHER("d.key + 1", "d.ordinality") ", first_mode, " DEADLINE_NUMBER("d.value", 0)   \
         ", " DEADLINE_NUMBER("d.value", 1) ", " DEADLINE_NUMBER("d.value", 2) ", " DEADLINE_NUMBER("d.value", 3) ", "     \
         DEADLINE_AT("d.value", 7) ", " DEADLINE_AT("d.value", 8) ", " TYPED(DEADLINE_AT("d.value", 6), "bigint") ", "     \
         DEADLINE_AT("d.value", 9) ", " DEADLINE_AT("d.value", 10) ", our_delay, worked, "                                 \
         TYPED(DEADLINE_AT("d.value", 11), "float8") " FROM cases, "                                                       \
         EITHER("json_each(deadlines) AS d", "json_array_elements(deadlines::json) WITH ORDINALITY AS d")                  \
-        " WHERE deadlines IS NOT NULL AND " IS_FACT ") AS deadline"
+        " WHERE deadlines IS NOT NULL AND " IS_FACT                                                                       \
+        " AND NOT (" IS_HISTORY " AND " EITHER("d.key = 0", "d.ordinality = 1") ")) AS deadline"
 #define SPARES_REP "lacks_time = 1 AND waived_at IS NULL AND (met_at IS NULL OR met_at > promised_at)"
 #define OF_ACCOUNTABLE(own, former) "CASE WHEN " SPARES_REP " AND former IS NOT NULL THEN " former " ELSE " own " END"
 #define IS_DELAYED "position = 1 AND (first_mode = 2 OR our_delay > 900000000)"
