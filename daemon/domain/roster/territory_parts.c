@@ -84,10 +84,26 @@ static PartKind part_kind_classify(const TerritoryCode *code)
         return territory_code_is_number(code) ? PART_NUMBER : PART_CODE;
 }
 
+/* Turns "10000 14999" into a range. Shorter bounds need the hyphen, because "400 601" is an Indian postcode. */
+static Text hyphen_put_between_bounds(Text item, Arena *arena)
+{
+        enum {
+                BOUND_DIGITS_MIN = 4
+        };
+        const Text low = { item.data, item.len / 2 };
+        if (item.len % 2 == 0 || low.len < BOUND_DIGITS_MIN || item.data[low.len] != ' ')
+                return item;
+        const Text high = text_from_offset(item, low.len + 1);
+        for (size_t i = 0; i < low.len; i++)
+                if (!char_is_digit(low.data[i]) || !char_is_digit(high.data[i]))
+                        return item;
+        return text_compare(low, high) <= 0 ? arena_join(arena, low, TEXT("-"), high) : item;
+}
+
 TerritoryPart territory_part_read(const Territory *row, Text item, Arena *arena)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(SCRATCH_BYTES);
-        const TerritoryCode code = territory_code_read(item, scratch);
+        const TerritoryCode code = territory_code_read(hyphen_put_between_bounds(item, scratch), scratch);
         TerritoryPart part = { row, item, part_kind_classify(&code), (unsigned)code.district };
         const size_t len = code.key.len - text_ends(code.key, TEXT("*"));
         part.high = arena_join(arena, (Text){ code.key.data, len }, ANY_ENDING);

@@ -243,14 +243,26 @@ static bool is_decoration(const CsvReader *c)
 
 /* ---- Data ---- */
 
+static bool are_bounds(Text low, Text high)
+{
+        bool has_digit = false;
+        for (size_t i = 0; low.len == high.len && i < low.len; i++) {
+                if (char_is_digit(low.data[i]) != char_is_digit(high.data[i]))
+                        return false;
+                has_digit |= char_is_digit(low.data[i]);
+        }
+        return has_digit && text_compare(low, high) <= 0;
+}
+
 static Text cell_of(const CsvReader *c, size_t column)
 {
         const ColumnPlaces *places = &c->places[column];
         Text cell = places->count > 0 ? TEXT("") : TEXT_NONE;
         for (size_t i = 0; i < places->count; i++) {
                 Text part = places->at[i] < c->scan.count ? c->scan.cells[places->at[i]] : TEXT_NONE;
+                const bool is_range = c->layout->columns[column].takes_bounds && places->count == 2 && are_bounds(cell, part);
                 if (part.len > 0 && (c->layout->columns[column].is_required || !text_means_null(part)))
-                        cell = cell.len > 0 ? arena_join(c->arena, cell, TEXT(" "), part) : part;
+                        cell = cell.len > 0 ? arena_join(c->arena, cell, is_range ? TEXT("-") : TEXT(" "), part) : part;
         }
         return cell;
 }

@@ -15,6 +15,7 @@ typedef struct CsvColumn {
         const char *aliases;  /* other headings, best first, separated by '|' */
         bool is_advisory;     /* only for warnings, so never an error: all its headings are joined, and it may differ
                                * between duplicate rows. Must be the last column. */
+        bool takes_bounds;    /* two headings with ascending codes of equal length are joined as a range */
 } CsvColumn;
 
 typedef struct CsvLayout {

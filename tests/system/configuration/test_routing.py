@@ -263,3 +263,12 @@ def test_the_escalation_trial_of_the_manual_works_with_the_sample(env: Env):
         (etc / name).write_text(text)
     said = check(env)
     assert (etc / "rules.d/trial.conf").exists() and "in rule" not in said and "in policy" not in said, said
+
+
+def test_two_bounds_are_a_range_without_the_hyphen(env: Env):
+    configure(env, territories("0.6", {"10000 14999": "ana", "400 601": "ben"}))
+    assert owners(env, "12345", "400 601", "500") == ["ana", "ben", "joe"]
+    changes = files("0.6") | {"territories.csv": "ZIP From,ZIP To,Sales Rep\n10000,14999,ana\n600,629,ben\n"}
+    changes[MAIN] |= {"columns": {"territories": {"territory": ["ZIP From", "ZIP To"], "owner": "Sales Rep"}}}
+    configure(env, changes)
+    assert owners(env, "12345", "60614", "15000") == ["ana", "ben", "joe"] and "territories.csv" not in check(env)

@@ -88,7 +88,7 @@ static const CsvColumn GROUP_CSV[GROUP_COLUMNS] = {
 static const CsvColumn TERRITORY_CSV[TERRITORY_COLUMNS] = {
         [TERRITORY_PATTERN] = { "territory", true,
                                 "a name, a prefix (DE-*), a range (01000-19999) or a list of these; the narrowest match wins",
-                                "territory code|territory name" },
+                                "territory code|territory name", .takes_bounds = true },
         [TERRITORY_OWNER] = { "owner", true, "person or group that owns its cases",
                               "owner email|owner name|territory owner|owner id" },
         [TERRITORY_FROM] = { "from", false, "the owner's first day; default: no limit", FROM_ALIASES },
