@@ -402,6 +402,21 @@ static void placeholder_hide(const Response *r, const FieldPlace *place, Value *
         *value = (Value){ .type = VALUE_UNKNOWN, .why = WHY_NOBODY, .raw = raw };
 }
 
+/* A customer ID that is an email address stands in for a missing one. The ID is read without its fallbacks, because
+ * those read the address. */
+static void missing_email_replace(Response *r, Value *email)
+{
+        const FieldPlace *customer = r->source->place_of[FIELD_CUSTOMER];
+        ValueWhy why;
+        const JsonValue *value = customer && !customer->join.data ? place_find(r, customer, FIELD_TYPE_TEXT, &why) : NULL;
+        if (!value)
+                return;
+        Value id;
+        text_read(value, r->arena, &id);
+        if (id.type == VALUE_TEXT && customer_is_address(id.text) && !is_placeholder(customer, id.text))
+                *email = id;
+}
+
 static void field_read(Response *r, FieldId field, Value *ret)
 {
         ValueWhy why = WHY_NOT_MAPPED;
@@ -417,6 +432,8 @@ static void field_read(Response *r, FieldId field, Value *ret)
                 value_read(type, place, value ? value : place->fallback, r->arena, ret);
         else
                 *ret = value_unknown(why);
+        if (field == FIELD_EMAIL && ret->type == VALUE_UNKNOWN && place)
+                missing_email_replace(r, ret);
         if (field == FIELD_CUSTOMER && ret->type == VALUE_UNKNOWN && place && r->source->replaces_empty_customer) {
                 empty_customer_replace(r, place, ret);
                 return;
