@@ -331,7 +331,13 @@ static bool is_rejected_as_comment(const SourcePlan *plan, const SampleLeaf *lea
 static bool preset_comment_path_fits_sample(const SourcePlan *plan, const ResponseSample *s, Text line)
 {
         const LeafList found = plan->detected.comments;
+        const LeafList mapped = preset_line_leaves(line, s);
         const Text path = preset_line_path(line, s);
+        bool joins_all = found.count > 0 && memmem(line.data, line.len, " join = ", strlen(" join = "));
+        for (size_t i = 0; i < found.count; i++)
+                joins_all = joins_all && leaves_have(mapped, found.items[i]);
+        if (joins_all)
+                return true;
         if (!path.data || found.count > 1)
                 return found.count == 0; /* a small sample may well have no comment */
         const SampleLeaf *assumed = sample_leaf_or_empty(s, path);
