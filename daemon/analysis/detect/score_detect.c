@@ -61,7 +61,7 @@ static const struct {
 /* ---- Values ---- */
 
 typedef struct ScoreValues {
-        size_t count, fractions, negative, above_100;
+        size_t count, fractions, negative, elevens, above_100;
         size_t points[11], above_10; /* The number of values at each score from 0 to 10, and above 10. */
 } ScoreValues;
 
@@ -74,6 +74,7 @@ static ScoreValues score_histogram_build(const ResponseSample *s, const SampleLe
                         continue;
                 v.count++;
                 v.fractions += number != floor(number);
+                v.elevens += number == 11;
                 v.above_100 += number > 100;
                 if (number < 0)
                         v.negative++;
@@ -133,12 +134,26 @@ static int label_position_or_zero(Text value, const char *labels)
  * half. */
 static int verbal_scale_find(const ResponseSample *s, const SampleLeaf *leaf)
 {
+        if (leaf->distinct > MANY_VALUES)
+                return -1;
+        /* Matching a label is slow, so each distinct value is looked up once. */
+        Text values[SAMPLE_RESPONSES_MAX];
+        size_t uses[SAMPLE_RESPONSES_MAX] = { 0 }, distinct = 0;
+        for (size_t i = 0; i < s->count; i++) {
+                size_t at = 0;
+                while (at < distinct && !text_equal(values[at], leaf->values[i]))
+                        at++;
+                if (at == distinct)
+                        values[distinct++] = leaf->values[i];
+                uses[at]++;
+        }
+
         size_t most = leaf->filled / 2;
         int found = -1;
-        for (size_t j = 0; j < COUNT_OF(VERBAL_SCALES) && leaf->distinct <= MANY_VALUES; j++) {
+        for (size_t j = 0; j < COUNT_OF(VERBAL_SCALES); j++) {
                 size_t count = 0;
-                for (size_t i = 0; i < s->count; i++)
-                        count += label_position_or_zero(leaf->values[i], VERBAL_SCALES[j].labels) > 0;
+                for (size_t i = 0; i < distinct; i++)
+                        count += label_position_or_zero(values[i], VERBAL_SCALES[j].labels) > 0 ? uses[i] : 0;
                 if (count > most)
                         found = (int)j;
                 most = MAX_OF(most, count);
@@ -587,6 +602,8 @@ static ScoreChoice numeric_scale_detect(const ResponseSample *s, const SampleLea
         all.points[top] += top > 0 ? ends.counts[1] : 0;
         all.count += ends.counts[0] + (top > 0 ? ends.counts[1] : 0);
         ScoreChoice score = stated.max > 0 ? scale_from_question(s, leaf, stated, &all) : scale_from_values(leaf, all);
+        if (score.field == FIELD_NPS && score.max == 10 && v.elevens > 0 && v.points[0] == 0)
+                return score_choice_make(leaf, 1, 11, "it has 11 but no 0, so the answers may be coded from 1 to 11");
         if (score.max <= 10 && v.points[score.min] == 0)
                 score.end_words[0] = ends.words[0];
         if (top > 0)

@@ -101,8 +101,9 @@ def test_codes_and_computed_columns_are_no_scores(env: Env) -> None:
     for groups in (-1, 0, 1), (-100, 0, 100), (1, 2, 3), (40, 40, 40):
         file = export(env, {"Rating": NPS, "NPS": [groups[(score > 6) + (score > 8)] for score in NPS]})
         assert ctl("assess", file)["nps"] == 40 and initialised(file)[0]["flagged"] == 20, groups
-    for column in [min(score, 4) for score in scores], [score + 1 for score in NPS], [*scores * 30, 6]:
+    for column in [min(score, 4) for score in scores], [*NPS, 0, 11], [*scores * 30, 6]:
         assert "--scale" in ctl("assess", export(env, {"Recommend" if 11 in column else "Satisfaction": column}))["warnings"][0]
+    assert run(CTL, "assess", export(env, {"Recommend": [score + 1 for score in NPS]})).returncode == 64
     summary = export(env, {"Branch": list("ABCDEF"), "NPS": [0.6, 0.7, 0.4, 1, 0.5, 0.2], "CSAT": [4.1, 4.5, 3.9, 5, 4.2, 4.4]})
     assert "averages" in ctl("assess", export(env, {"CSAT": [87, 95, 91, 88]}))["warnings"][0]
     assert "averages" in ctl("assess", summary)["warnings"][0] and run(CTL, "assess", summary, "--score", "NPS").returncode == 64
