@@ -418,7 +418,8 @@ static void ended_problems_note_losses_and_audit(Service *s, ProblemNews *news)
                 [NOTICE_MOSTLY_UNREADABLE] = SKIPPED,
                 [NOTICE_KAFKA_OFFSET_GONE] = UNREAD,
                 [NOTICE_KAFKA_TOPIC_REPLACED] = UNREAD,
-                [NOTICE_KAFKA_OTHER_CLUSTER] = "unread responses that are only on the former cluster must be sent again",
+                [NOTICE_KAFKA_OTHER_CLUSTER] =
+                        "unread responses that are only on the former cluster must be sent again",
                 [NOTICE_ID_CONFLICT] =
                         "the source has changed; the responses that conflicted open a case only in a replay",
                 [NOTICE_WEBHOOK_REFUSED] = "webhooks are accepted again; the platform has to resend the refused ones",

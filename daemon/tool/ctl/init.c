@@ -319,6 +319,10 @@ static void setup_notes_print(InitRun *x)
         if (!x->config->sources->place_of[FIELD_PHONE] && !x->config->sources->place_of[FIELD_EMAIL])
                 fprintf(x->prompt.out,
                         "No contact details were found (--phone, --email), so reps must look them up.\n");
+        const SampleLeaf *phone = x->source.chosen[FIELD_PHONE] ? NULL : x->source.detected.possible_phone;
+        if (phone && !x->config->sources->place_of[FIELD_PHONE])
+                fprintf(x->prompt.out, "No phone number was found. If %s is the customer's, map it (--phone).\n",
+                        phone->path.data);
         if (!x->config->sources->place_of[FIELD_ID])
                 fprintf(x->prompt.out, "No response ID was found (--id), so duplicates are not detected.\n");
         if (!x->config->sources->place_of[FIELD_SUBMITTED])

@@ -308,6 +308,9 @@ bool init_ids_and_territory_ask(InitPrompt *prompt, ResponseSample *s, const Sou
                 return false;
         if (!loaded->place_of[FIELD_CUSTOMER] && !missing_field_ask(&x, FIELD_CUSTOMER, "customer ID"))
                 return false;
+        const bool may_have_phone = !loaded->place_of[FIELD_PHONE] && source->detected.possible_phone;
+        if (may_have_phone && !missing_field_ask(&x, FIELD_PHONE, "customer's phone number"))
+                return false;
         const bool needs_territory = !loaded->place_of[FIELD_TERRITORY] && prompt->args->territories.data;
         return !needs_territory || territory_ask(&x);
 }

@@ -339,31 +339,126 @@ static bool holds_phone_numbers(const Detector *d, const SampleLeaf *leaf)
         return count_is_majority_of_values(leaf, count) && leaf->times <= leaf->numbers;
 }
 
-/* Returns true if the heading asks for the customer's name or phone number, like "Your name" or "Mobile (optional)".
- * "Store phone" and yes/no questions do not count. */
-static bool asks_for_name_or_phone(const Detector *d, const SampleLeaf *leaf, FieldId field)
+#define PHONE_WORDS "*phone|phonenumber|mobile|cell|tel"
+
+/* Returns the entity whose phone a name such as "repPhone" or "store_phone" refers to. */
+static Referent phone_referent(Text words)
+{
+        for (; words.len > 1; words = words_without_last(words)) {
+                const Text word = words_last(words);
+                if (text_ends(words, TEXT(" team member ")))
+                        return REFERENT_STAFF;
+                if (!words_have(word, PHONE_WORDS) && words_referent(word) != REFERENT_UNKNOWN)
+                        return words_referent(word);
+        }
+        return REFERENT_UNKNOWN;
+}
+
+/* Returns true if a word of the name or question means a phone, and the field is not about staff. */
+static bool may_be_customers_phone(const Detector *d, const SampleLeaf *leaf)
 {
         const Text words = arena_join(d->arena, leaf->words, leaf->about);
-        if (field == FIELD_NAME)
-                return (words_have(words, "your name|your full name") || words_have(leaf->about, "full name")) &&
-                       varies_by_person(d, leaf) && !count_is_majority_of_values(leaf, leaf->sentences);
-        const bool is_asked = leaf->is_question || words_are_question(words) || words_have(words, "your");
-        for (Text rest = is_asked ? words : words_first(words), word; text_split(&rest, ' ', &word);)
-                if (field_name_rank(field, word) > 0)
-                        return holds_phone_numbers(d, leaf);
+        if (!words_have(words, PHONE_WORDS) || is_about_staff_or_survey(leaf) || leaf_is_constant(leaf))
+                return false;
+        if (!strpbrk(leaf->example.data, "0123456789") && !holds_phone_numbers(d, leaf))
+                return false;
+        if (words_are_question(leaf->words))
+                return true;
+        return phone_referent(leaf->words) != REFERENT_STAFF &&
+               !words_have(words_last(leaf->words), "id|uuid|at|date|time|duration|seconds|version|count|imei|model");
+}
+
+/* A whole name such as "phone" ranks above one that only has the word, such as "workPhone". Of those, the field with
+ * the most values wins. */
+static int phone_rank(const Detector *d, const SampleLeaf *leaf, FieldId field)
+{
+        enum {
+                FILL_RANKS = 50
+        };
+        if (!may_be_customers_phone(d, leaf))
+                return 0;
+        const int named = name_rank(d, leaf, field);
+        if (named > 0)
+                return TIER + named;
+        const bool is_of_another =
+                !words_are_question(leaf->words) && referent_is_not_response_or_customer(phone_referent(leaf->words));
+        if (is_of_another || !holds_phone_numbers(d, leaf))
+                return 0;
+        return TIER + (int)(leaf->filled * FILL_RANKS / d->sample->count);
+}
+
+/* Ranks the fields that might hold the phone number, although phone_rank() has rejected them. */
+static int possible_phone_rank(const Detector *d, const SampleLeaf *leaf, FieldId field UNUSED)
+{
+        if (!may_be_customers_phone(d, leaf) || leaf_looks_like_rating(d->sample, leaf))
+                return 0;
+        return 1 + holds_phone_numbers(d, leaf);
+}
+
+static bool holds_names(const Detector *d, const SampleLeaf *leaf)
+{
+        return varies_by_person(d, leaf) &&
+               !count_is_majority_of_values(leaf, leaf->sentences + leaf->numbers + leaf->times + leaf->addresses);
+}
+
+/* Returns true if the name ends with a word for the customer and one of `endings`, as "Contact first name" does, and
+ * the values are names. */
+static bool is_customers_name(const Detector *d, const SampleLeaf *leaf, const char *endings)
+{
+        if (leaf->owner == REFERENT_STAFF || leaf->owner == REFERENT_SURVEY)
+                return false;
+        for (Text rest = text_from(endings), ending; text_split(&rest, '|', &ending);) {
+                if (!text_ends(leaf->words, arena_join(d->arena, TEXT(" "), ending, TEXT(" "))))
+                        continue;
+                const Text before = { leaf->words.data, leaf->words.len - ending.len - 1 };
+                const bool names_customer =
+                        words_referent(words_last(before)) == REFERENT_PERSON || words_have(words_last(before), "your");
+                if (names_customer && words_referent(words_without_last(before)) != REFERENT_STAFF)
+                        return holds_names(d, leaf);
+        }
         return false;
+}
+
+/* Finds a first or last name: by its whole name, or else by its words. */
+static const SampleLeaf *name_part_find(const Detector *d, const char *whole_names, const char *endings)
+{
+        const ResponseSample *s = d->sample;
+        const SampleLeaf *found = sample_find_non_staff_leaf(s, whole_names);
+        for (const SampleLeaf *leaf = s->leaves; !found && leaf < s->leaves + s->leaf_count; leaf++)
+                if (!leaf->is_label && leaf->filled > 0 && is_customers_name(d, leaf, endings))
+                        found = leaf;
+        return found;
+}
+
+static int full_name_rank(const Detector *d, const SampleLeaf *leaf, FieldId field)
+{
+        if (is_about_staff_or_survey(leaf) || leaf_is_constant(leaf))
+                return 0;
+        const int named = name_rank(d, leaf, field);
+        if (named > 0)
+                return TIER + named;
+        const bool is_asked = words_have(arena_join(d->arena, leaf->words, leaf->about), "your name|your full name") ||
+                              words_have(leaf->about, "full name");
+        return (is_asked && holds_names(d, leaf)) || is_customers_name(d, leaf, "name|full name|fullname") ? TIER : 0;
 }
 
 static int simple_field_rank(const Detector *d, const SampleLeaf *leaf, FieldId field)
 {
-        const bool is_personal = field == FIELD_NAME || field == FIELD_PHONE;
-        if (leaf->owner == REFERENT_STAFF ||
-            (is_personal && (is_about_staff_or_survey(leaf) || leaf_is_constant(leaf))))
-                return 0;
-        int rank = name_rank(d, leaf, field);
-        if (rank == 0 && is_personal)
-                rank = asks_for_name_or_phone(d, leaf, field);
+        const int rank = leaf->owner == REFERENT_STAFF ? 0 : name_rank(d, leaf, field);
         return rank > 0 ? TIER + rank : 0;
+}
+
+static void contact_details_detect(Detector *d)
+{
+        int rank;
+        d->found.fields[FIELD_NAME] = best_ranked_leaf(d, full_name_rank, FIELD_NAME, &rank);
+        d->found.first_name = name_part_find(d, "first name|given name|recipient first name|vorname|prénom|first",
+                                             "first name|firstname|given name|vorname|prenom");
+        d->found.last_name = name_part_find(d, "last name|family name|surname|recipient last name|nachname|nom|last",
+                                            "last name|lastname|family name|surname|nachname");
+        d->found.fields[FIELD_PHONE] = best_ranked_leaf(d, phone_rank, FIELD_PHONE, &rank);
+        if (!d->found.fields[FIELD_PHONE])
+                d->found.possible_phone = best_ranked_leaf(d, possible_phone_rank, FIELD_PHONE, &rank);
 }
 
 static bool is_mapped(const Detector *d, const SampleLeaf *leaf)
@@ -533,24 +628,20 @@ static bool is_explicit_comment(const Detector *d, const SampleLeaf *leaf)
                !leaf_holds_short_labels(d->sample, leaf);
 }
 
-/* Returns true if the values read like comments, whatever the heading says. If another question asks for comments
- * (has_asked), only threats to leave count. */
-static bool is_likely_comment(const Detector *d, const SampleLeaf *leaf, bool has_asked)
+/* Returns true if the values read like comments, whatever the heading says. */
+static bool is_likely_comment(const Detector *d, const SampleLeaf *leaf)
 {
         if (!may_hold_complaints(d, leaf, heading_words(d, leaf)) || is_write_in(d, leaf))
                 return false;
-        return (!has_asked && holds_opinions(d->sample, leaf)) || values_often_threaten_to_leave(d->sample, leaf);
+        return holds_opinions(d->sample, leaf) || values_often_threaten_to_leave(d->sample, leaf);
 }
 
 static void texts_split_into_comments_and_others(Detector *d, LeafList texts)
 {
-        bool has_asked = false;
-        for (size_t i = 0; i < texts.count && !has_asked; i++)
-                has_asked = texts.items[i]->filled > 0 && is_explicit_comment(d, texts.items[i]);
         for (size_t i = 0; i < texts.count; i++) {
                 const SampleLeaf *leaf = texts.items[i];
                 const bool is_asked = is_explicit_comment(d, leaf);
-                const bool is_guessed = !is_asked && is_likely_comment(d, leaf, has_asked);
+                const bool is_guessed = !is_asked && is_likely_comment(d, leaf);
                 leaves_add(d->arena, is_asked || is_guessed ? &d->found.comments : &d->found.other_texts, leaf);
                 if (is_guessed)
                         leaves_add(d->arena, &d->found.guessed_comments, leaf);
@@ -573,8 +664,10 @@ static bool is_comment_candidate(const Detector *d, const SampleLeaf *leaf)
                          words_have(words_last(leaf->words), "id|uuid|type|tags|topics|url|link|status|at|date|count|"
                                                              "code|category|sentiment|language|source|channel")))
                 return false;
-        /* A text that has a matching ID field was chosen from a list. */
-        if (sample_find_non_staff_leaf(d->sample, arena_join(d->arena, leaf->name, TEXT(" id")).data))
+        /* A text that has a matching ID field was chosen from a list, unless that is the response's own ID. */
+        const SampleLeaf *id =
+                sample_find_non_staff_leaf(d->sample, arena_join(d->arena, leaf->name, TEXT(" id")).data);
+        if (id && id != d->found.fields[FIELD_ID])
                 return false;
         if (words_have(leaf->words, COMMENT_NAMES) || words_have(leaf->about, COMMENT_NAMES))
                 return true;
@@ -616,8 +709,11 @@ static bool status_marks_unanswered(const Detector *d, const SampleLeaf *column,
         return zeros >= ZEROS_MIN;
 }
 
-static bool status_occurs(const Detector *d, const SampleLeaf *column, Text status)
+/* An assessment reads the whole file, whose few previews may all lie outside the sample. */
+static bool status_may_occur(const Detector *d, const SampleLeaf *column, Text status)
 {
+        if (!d->is_for_alerts && d->sample->count == SAMPLE_RESPONSES_MAX)
+                return true;
         for (size_t i = 0; i < d->sample->count; i++)
                 if (text_is_in_any_case(column->values[i], status.data))
                         return true;
@@ -630,7 +726,7 @@ static void ignored_statuses_detect(Detector *d)
                 const char *statuses;
                 bool (*applies)(const Detector *d, const SampleLeaf *column, Text status);
         } KINDS[] = {
-                { "survey preview|survey test|preview|test|spam", status_occurs },
+                { "survey preview|survey test|preview|test|spam", status_may_occur },
                 { "not responded|no response|not answered|unanswered|not started|sent|invited|pending|bounced|expired",
                   status_marks_unanswered },
         };
@@ -647,8 +743,8 @@ static void ignored_statuses_detect(Detector *d)
 
 Detection fields_detect(const ResponseSample *s, const SampleLeaf *score, WallTime now, bool is_for_alerts)
 {
-        static const FieldId PLAIN[] = { FIELD_NAME,       FIELD_PHONE,    FIELD_ACCOUNT,    FIELD_TERRITORY,
-                                         FIELD_DEPARTMENT, FIELD_LANGUAGE, FIELD_TOUCHPOINT, FIELD_CONTACT_ME };
+        static const FieldId PLAIN[] = { FIELD_ACCOUNT,  FIELD_TERRITORY,  FIELD_DEPARTMENT,
+                                         FIELD_LANGUAGE, FIELD_TOUCHPOINT, FIELD_CONTACT_ME };
         Detector d = { s, s->arena, score, now, is_for_alerts };
         customer_and_email_detect(&d);
         response_id_detect(&d);
@@ -658,10 +754,7 @@ Detection fields_detect(const ResponseSample *s, const SampleLeaf *score, WallTi
                                                       FIELD_SUBMITTED, &(int){ 0 });
         for (size_t i = 0; i < COUNT_OF(PLAIN); i++)
                 d.found.fields[PLAIN[i]] = best_ranked_leaf(&d, simple_field_rank, PLAIN[i], &(int){ 0 });
-        d.found.first_name =
-                sample_find_non_staff_leaf(s, "first name|given name|recipient first name|vorname|prénom|first");
-        d.found.last_name =
-                sample_find_non_staff_leaf(s, "last name|family name|surname|recipient last name|nachname|nom|last");
+        contact_details_detect(&d);
         d.found.test_flag = sample_find_non_staff_leaf(s, "is test|is test data|test mode|is preview");
         d.found.channel = sample_find_non_staff_leaf(s, "distribution channel|collection mode");
         ignored_statuses_detect(&d);

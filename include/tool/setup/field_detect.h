@@ -9,6 +9,7 @@ typedef struct Detection {
         const SampleLeaf *fields[FIELD_KNOWN_MAX]; /* NULL if not found. The comment and the scores are not set here. */
         const char *doubts[FIELD_KNOWN_MAX];       /* The reason why a field may be wrong; NULL if it is certain. */
         const SampleLeaf *first_name, *last_name;
+        const SampleLeaf *possible_phone; /* If no phone number was found, a field whose name suggests one. */
         const SampleLeaf *other_time; /* If no submission time was found, another time field that would do for a trend. */
         LeafList comments;
         /* The subset of `comments` that was chosen by content, because the heading asks for no comment. */
