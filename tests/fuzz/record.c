@@ -2,10 +2,10 @@
 #include "format/record_file.h"
 #include "harness.h"
 
-static void record_try(const Source *source, Text value, SchemaHeader header)
+static void record_try(const Source *source, Text value, RecordContext context)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(256);
-        DecodedRecord d = record_decode(source, value, header, arena);
+        DecodedRecord d = record_decode(source, value, context, arena);
         size_t end;
         for (Text json; decoded_next(&d, &json);)
                 must(!json.data || json_is_whole(arena, json, &end));
@@ -24,11 +24,13 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
                                 .uses_envelope = true };
         const Source source = { .format = &format, .limits = { 16 * 1024, 32 } };
         if (format.schema)
-                record_try(&source, value, (SchemaHeader){ 0 });
+                record_try(&source, value, (RecordContext){ 0 });
         format.split = &(Path){ 0 };
-        record_try(&source, value, (SchemaHeader){ .confluent = value });
+        RecordContext context = { 0 };
+        record_context_add_header(&context, TEXT("__value_schema_id"), value, arena);
+        record_try(&source, value, context);
         RecordFile records = record_file_open(&source, value);
         for (Text next; record_file_next(&records, &next);)
-                record_try(&source, next, (SchemaHeader){ 0 });
+                record_try(&source, next, (RecordContext){ 0 });
         return 0;
 }

@@ -45,13 +45,22 @@ static void schema_use(Text file)
 }
 
 /* The responses, separated by spaces, or the error. */
-static const char *decoded_with(Text value, SchemaHeader header)
+static const char *decoded_in(Text value, RecordContext context)
 {
-        DecodedRecord d = record_decode(&source, value, header, arena);
+        DecodedRecord d = record_decode(&source, value, context, arena);
         Buffer b = buffer_in(arena);
         for (Text json; decoded_next(&d, &json);)
                 buffer_putf(&b, "%s" TEXT_F, d.item > 0 ? " " : "", TEXT_ARG(json));
         return d.error ? d.error : buffer_text(&b).data;
+}
+
+static const char *decoded_with(Text value, SchemaHeader header)
+{
+        RecordContext context = { 0 };
+        record_context_add_header(&context, TEXT("__value_schema_id"), header.confluent, arena);
+        record_context_add_header(&context, TEXT("apicurio.value.globalId"), header.global_id, arena);
+        record_context_add_header(&context, TEXT("apicurio.protobuf.type"), header.message_type, arena);
+        return decoded_in(value, context);
 }
 
 static const char *decoded(Text value)
@@ -246,7 +255,7 @@ static void the_registry_decides_the_format_and_headers_come_first(void **state 
 {
         const Text url = TEXT("http://r/schemas/ids/7?subject=t-value"), value = TEXT("\0\0\0\0\7{");
         format.registry_url = TEXT("http://r");
-        assert_true(text_equal(record_missing_schema(&source, value, (SchemaHeader){ 0 }, arena), url));
+        assert_true(text_equal(record_missing_schema(&source, value, (RecordContext){ 0 }, arena), url));
         schema_cache_put_failure(url, SCHEMA_UNKNOWN, SCHEMA_EVER);
         assert_string_equal(decoded(value), "unknown schema id 7");
         assert_true(schema_cache_compile_and_put(url, TEXT("{\"type\":\"AVRO\",\"schemas\":[\"\\\"int\\\"\"]}"),

@@ -18,7 +18,7 @@ int stored_schema_load(Store *store, Text schema_url, Arena *arena)
 /* Release 0.2.0 stored schemas by their id alone, which can be ambiguous. That is good enough to search a dead letter
  * for a customer, but the schema must stay out of the cache. */
 static Text decode_with_legacy_stored_schema(Store *store, const Source *source, Text id, Text value,
-                                             SchemaHeader header, Arena *arena)
+                                             RecordContext context, Arena *arena)
 {
         RecordFormat format = *source->format;
         Source copy = *source;
@@ -30,7 +30,7 @@ static Text decode_with_legacy_stored_schema(Store *store, const Source *source,
         format.schema = schema_from_bundle(bundle, arena, &error);
         format.framing = FRAMING_PREFIX;
         copy.format = &format;
-        return record_decode(&copy, value, header, arena).json;
+        return record_decode(&copy, value, context, arena).json;
 }
 
 Text dead_letter_json(Store *store, const Config *config, const DeadLetterRow *row, Arena *arena)
@@ -38,11 +38,11 @@ Text dead_letter_json(Store *store, const Config *config, const DeadLetterRow *r
         const Source *source = config_source_of(config, row->place.topic);
         if (!source || text_is(row->reason, DEAD_LETTER_POISON))
                 return json_unframed(row->value);
-        const SchemaHeader header = schema_header_of_letter(row->headers, arena);
-        DecodedRecord d = record_decode(source, row->value, header, arena);
+        const RecordContext context = record_context_of_letter(row->key, row->headers, arena);
+        DecodedRecord d = record_decode(source, row->value, context, arena);
         if (d.schema_url.data && !d.has_schema && stored_schema_load(store, d.schema_url, arena) > 0)
-                d = record_decode(source, row->value, header, arena);
+                d = record_decode(source, row->value, context, arena);
         if (d.schema_url.data && !d.has_schema)
-                d.json = decode_with_legacy_stored_schema(store, source, d.schema_id, row->value, header, arena);
+                d.json = decode_with_legacy_stored_schema(store, source, d.schema_id, row->value, context, arena);
         return json_unframed(d.json);
 }

@@ -281,12 +281,12 @@ static WallTime lookup_needed_since(const Feed *f, const Record *record, const D
 
 static bool survey_record_take(Feed *f, Bookmark *b, const Record *record)
 {
-        SchemaHeader header = { 0 };
+        RecordContext context = { 0 };
         if (!record_is_plain_json(record->source, record->value)) {
-                header = record_schema_header(record);
                 arena_reset(f->decoding);
+                context = record_context(record, f->decoding);
         }
-        DecodedRecord d = record_decode(record->source, record->value, header, f->decoding);
+        DecodedRecord d = record_decode(record->source, record->value, context, f->decoding);
         b->has_looked_up = d.error && decoded_needs_lookup(&d, b->has_looked_up ? SCHEMA_EVER
                                                                                 : lookup_needed_since(f, record, &d));
         if (b->has_looked_up)

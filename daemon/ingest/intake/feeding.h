@@ -317,7 +317,7 @@ void suspect_try(Feed *f, Bookmark *b, const Record *record);
 void poison_note(const Place *at);
 void deaths_tick(Feed *f);
 /* trial.c */
-void trial_start(Feed *f, const Source *source, const Place *place, Text value, SchemaHeader header, TrialDone done,
+void trial_start(Feed *f, const Source *source, const Place *place, Text value, RecordContext context, TrialDone done,
                  void *userdata);
 void trials_forget(Feed *f);
 /* fit_watch.c */

@@ -19,6 +19,11 @@ static bool is_suspect(const Feed *f, const DeadLetterRow *row)
         return text_is(row->reason, DEAD_LETTER_POISON) || suspect_find(f, &row->place);
 }
 
+static RecordContext letter_context(Feed *f, const DeadLetterRow *row)
+{
+        return record_context_of_letter(row->key, row->headers, f->decoding);
+}
+
 static DecodedRecord letter_decode(Feed *f, const Source *source, const DeadLetterRow *row)
 {
         Place place = row->place;
@@ -26,7 +31,7 @@ static DecodedRecord letter_decode(Feed *f, const Source *source, const DeadLett
         arena_reset(f->decoding);
         mark_set(f->mark, &place);
         DecodedRecord d =
-                record_decode(source, row->value, schema_header_of_letter(row->headers, f->decoding), f->decoding);
+                record_decode(source, row->value, letter_context(f, row), f->decoding);
         mark_clear(f->mark);
         return d;
 }
@@ -131,7 +136,7 @@ static Text schema_needed(Replay *replay, const Source *source, const DeadLetter
         if (!source || !source->format || replay->recheck.is_unavailable)
                 return TEXT_NONE;
         if (is_suspect(f, row))
-                return record_missing_schema(source, row->value, schema_header_of_letter(row->headers, f->decoding),
+                return record_missing_schema(source, row->value, letter_context(f, row),
                                              f->decoding);
         const DecodedRecord d = letter_decode(f, source, row);
         return recheck_is_due(&replay->recheck, &d) ? d.schema_url : TEXT_NONE;
@@ -157,7 +162,7 @@ static void letters_take(Replay *replay)
                 replay->found++;
                 if (source && is_suspect(f, row)) {
                         trial_start(f, source, &row->place, row->value,
-                                    schema_header_of_letter(row->headers, f->decoding), letter_tried, replay);
+                                    letter_context(f, row), letter_tried, replay);
                         return;
                 }
                 letter_take(replay, row, false);

@@ -51,7 +51,7 @@ static void responses_take(Feed *f, Record *record)
 {
         Reread *reread = f->reread;
         arena_reset(f->decoding);
-        DecodedRecord d = record_decode(record->source, record->value, record_schema_header(record), f->decoding);
+        DecodedRecord d = record_decode(record->source, record->value, record_context(record, f->decoding), f->decoding);
         if (recheck_is_due(&f->reread_recheck, &d)) {
                 f->reread_needs_schema = true;
                 lookback_unread(f->back);

@@ -71,14 +71,14 @@ static void suspect_tried(void *userdata, const Place *place, bool kills)
 
 void suspect_try(Feed *f, Bookmark *b, const Record *record)
 {
-        const SchemaHeader header = record_schema_header(record);
-        const Text missing = record_missing_schema(record->source, record->value, header, f->decoding);
+        const RecordContext context = record_context(record, f->decoding);
+        const Text missing = record_missing_schema(record->source, record->value, context, f->decoding);
         if (missing.data) { /* without it the trial would prove nothing */
                 schema_await(f, b, missing);
                 return;
         }
         b->is_held = f->wants_hold = true;
-        trial_start(f, record->source, &record->place, record->value, header, suspect_tried, f);
+        trial_start(f, record->source, &record->place, record->value, context, suspect_tried, f);
 }
 
 void poison_note(const Place *at)

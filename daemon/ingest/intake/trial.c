@@ -39,7 +39,7 @@ struct Trial {
         const Source *source;
         Place place;
         Text value;
-        SchemaHeader header;
+        RecordContext context;
         sd_event_source *timer;
         pid_t child; /* 0: none */
         int deaths, kills, refusals;
@@ -61,7 +61,7 @@ static void limit_set(__rlimit_resource_t resource, rlim_t most)
 static void responses_judge(const Trial *t)
 {
         observer_sample_mapping(t->feed->classifier->observer, NULL, 0); /* its fits may be those of a newer configuration */
-        DecodedRecord d = record_decode(t->source, t->value, t->header, t->arena);
+        DecodedRecord d = record_decode(t->source, t->value, t->context, t->arena);
         for (Text json; decoded_next(&d, &json);) {
                 KeptResponse answer;
                 const char *reason;
@@ -174,7 +174,7 @@ static int on_timer(sd_event_source *source UNUSED, uint64_t usec UNUSED, void *
         return 0;
 }
 
-void trial_start(Feed *f, const Source *source, const Place *place, Text value, SchemaHeader header, TrialDone done,
+void trial_start(Feed *f, const Source *source, const Place *place, Text value, RecordContext context, TrialDone done,
                  void *userdata)
 {
         Arena *arena = arena_new(1024);
@@ -187,8 +187,7 @@ void trial_start(Feed *f, const Source *source, const Place *place, Text value, 
                 .source = source,
                 .place = *place,
                 .value = arena_text(arena, value),
-                .header = { arena_text(arena, header.confluent), arena_text(arena, header.global_id),
-                            arena_text(arena, header.content_id), arena_text(arena, header.message_type) },
+                .context = record_context_copy(context, arena),
                 .done = done,
                 .userdata = userdata,
         };

@@ -39,7 +39,7 @@ typedef struct MapTest {
         const MapTestArgs *args;
         const Config *config;
         const Source *source;
-        SchemaHeader header;
+        RecordContext context;
         ResponseFile file;
         Text *records;
         size_t record_count, record_capacity;
@@ -61,7 +61,7 @@ static void counts_write(const MapTest *t, JsonWriter *w)
         json_close(w, '}');
 }
 
-static bool header_read(Request *q, Text hex, SchemaHeader *header)
+static bool header_read(Request *q, Text hex, RecordContext *context)
 {
         Text name;
         if (!hex.data)
@@ -72,10 +72,10 @@ static bool header_read(Request *q, Text hex, SchemaHeader *header)
                 for (size_t i = 0; i < hex.len; i += 2)
                         buffer_put_char(&value,
                                         (char)strtoul((char[]){ hex.data[i], hex.data[i + 1], '\0' }, NULL, 16));
-                schema_header_add(header, name, buffer_text(&value));
+                record_context_add_header(context, name, buffer_text(&value), q->arena);
         }
-        return header->confluent.data || header->global_id.data || header->content_id.data ||
-               header->message_type.data ||
+        const SchemaHeader header = record_context_schema(*context);
+        return header.confluent.data || header.global_id.data || header.content_id.data || header.message_type.data ||
                request_fail(q, ERROR_USAGE, "--header takes __value_schema_id=HEX or apicurio.value.globalId=HEX");
 }
 
@@ -91,7 +91,7 @@ static bool test_begin(MapTest *t, const Config *config)
         t->config = config;
         t->record_count = 0;
         t->source = request_source(t->q, config, t->args->source);
-        if (!t->source || !header_read(t->q, t->args->header, &t->header))
+        if (!t->source || !header_read(t->q, t->args->header, &t->context))
                 return false;
         if (t->args->header.data) {
                 record_keep(t, t->q->input.data ? t->q->input : TEXT(""));
@@ -108,13 +108,13 @@ static bool test_begin(MapTest *t, const Config *config)
 static DecodedRecord sample_decode(const MapTest *t, Text value, Arena *arena)
 {
         if (t->file.is_table)
-                return record_decode(&(Source){ .limits = t->source->limits }, value, t->header, arena);
-        const DecodedRecord d = t->q->backend ? record_decode(t->source, value, t->header, arena)
-                                              : registry_decode(t->config, t->source, value, t->header, arena);
+                return record_decode(&(Source){ .limits = t->source->limits }, value, t->context, arena);
+        const DecodedRecord d = t->q->backend ? record_decode(t->source, value, t->context, arena)
+                                              : registry_decode(t->config, t->source, value, t->context, arena);
         if (!d.error || t->record_count > 1 || !text_ends(value, TEXT("\n")))
                 return d;
         value.len--; /* kcat ends a record with a line feed */
-        const DecodedRecord shorter = record_decode(t->source, value, t->header, arena);
+        const DecodedRecord shorter = record_decode(t->source, value, t->context, arena);
         return shorter.error ? d : shorter;
 }
 

@@ -36,10 +36,10 @@ static Text schema_url(const Source *source, RecordFrame frame, Arena *arena)
                           kind == SCHEMA_ID_LONG ? TEXT(SCHEMA_ASSUMED) : TEXT(""));
 }
 
-Text record_missing_schema(const Source *source, Text value, SchemaHeader header, Arena *arena)
+Text record_missing_schema(const Source *source, Text value, RecordContext context, Arena *arena)
 {
         const RecordFormat *format = source->format;
-        const RecordFrame frame = frame_parse(value, header, 0, arena);
+        const RecordFrame frame = frame_parse(value, record_context_schema(context), 0, arena);
         const bool uses_registry = format && !format->schema && format->registry_url.data;
         if (!uses_registry || frame.error || !frame.id.data)
                 return TEXT_NONE;
@@ -134,12 +134,12 @@ static const char *value_decode(const Source *source, Text value, SchemaHeader h
         return NULL;
 }
 
-DecodedRecord record_decode(const Source *source, Text value, SchemaHeader header, Arena *arena)
+DecodedRecord record_decode(const Source *source, Text value, RecordContext context, Arena *arena)
 {
         if (!value.data || record_is_plain_json(source, value)) /* This fast path avoids copying d for every record. */
                 return (DecodedRecord){ .json = value, .count = 1, .item = -1 };
         DecodedRecord d = { .json = value, .count = 1, .item = -1 };
-        d.error = value_decode(source, value, header, arena, &d);
+        d.error = value_decode(source, value, record_context_schema(context), arena, &d);
         if (!d.error && source->format && source->format->split)
                 d.error = split_begin(source, &d, arena);
         return d;

@@ -2,7 +2,6 @@
 
 #include <zlib.h>
 
-#include "base/base64.h"
 #include "scalar.h"
 
 enum {
@@ -10,30 +9,6 @@ enum {
         SINGLE_OBJECT_PREFIX_BYTES = 10,
         INFLATE_FIRST_BYTES = 4096,
 };
-
-void schema_header_add(SchemaHeader *header, Text name, Text value)
-{
-        if (text_is(name, "__value_schema_id"))
-                header->confluent = value;
-        else if (text_is(name, "apicurio.value.globalId"))
-                header->global_id = value;
-        else if (text_is(name, "apicurio.value.contentId"))
-                header->content_id = value;
-        else if (text_is(name, "apicurio.protobuf.type"))
-                header->message_type = value;
-}
-
-SchemaHeader schema_header_of_letter(Text headers_json, Arena *arena)
-{
-        SchemaHeader header = { 0 };
-        const JsonValue *pairs;
-        if (headers_json.len == 0 || json_read_in(arena, headers_json, &pairs) != JSON_FAULT_NONE)
-                return header;
-        for (JsonWalk pair = json_walk(pairs); json_next(&pair);)
-                schema_header_add(&header, json_text(json_at(pair.value, 0)),
-                                  base64_read(json_text(json_at(pair.value, 1)), arena));
-        return header;
-}
 
 static Text id_read(ByteCursor *in, size_t bytes, Arena *arena)
 {

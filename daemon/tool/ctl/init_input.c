@@ -28,7 +28,7 @@ static void record_decode_and_keep(void *userdata, const Record *record)
                 return;
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         DecodedRecord d =
-                registry_decode(x->config, x->config->sources, record->value, record_schema_header(record), scratch);
+                registry_decode(x->config, x->config->sources, record->value, record_context(record, scratch), scratch);
         if (d.error)
                 x->input.unreadable = arena_text(x->q->arena, text_from(d.error));
         x->undecoded += d.error != NULL;
@@ -56,7 +56,7 @@ static void sample_build(SampleReader *x, const Path *split)
         x->input.left_out = x->undecoded;
         x->input.sample = (ResponseSample){ x->q->arena, .questions = x->questions };
         for (size_t i = 0; i < x->record_count && x->input.sample.count < SAMPLE_RESPONSES_MAX; i++) {
-                DecodedRecord d = record_decode(&source, x->records[i], (SchemaHeader){ 0 }, x->q->arena);
+                DecodedRecord d = record_decode(&source, x->records[i], (RecordContext){ 0 }, x->q->arena);
                 unreadable_record_note(x, d.error);
                 for (Text json; decoded_next(&d, &json);)
                         unreadable_record_note(x, sample_add(&x->input.sample, json));

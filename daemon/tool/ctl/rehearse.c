@@ -88,8 +88,8 @@ static DecodedRecord past_decode(Rehearsing *x, const Config *config, const Sour
         if (x->registry_error)
                 return (DecodedRecord){ .error = x->registry_error };
         if (x->file.is_table)
-                return record_decode(&(Source){ .limits = source->limits }, record->value, (SchemaHeader){ 0 }, arena);
-        const DecodedRecord d = registry_decode(config, source, record->value, record_schema_header(record), arena);
+                return record_decode(&(Source){ .limits = source->limits }, record->value, (RecordContext){ 0 }, arena);
+        const DecodedRecord d = registry_decode(config, source, record->value, record_context(record, arena), arena);
         if (decoded_needs_lookup(&d, SCHEMA_EVER))
                 x->registry_error = arena_text(x->q->arena, text_from(d.error)).data;
         return d;

@@ -44,7 +44,7 @@ void past_responses_add(void *userdata, const Record *record)
         if (past->error || !record->value.data || text_starts(record->key, TEXT(DRILL_KEY)))
                 return;
         const Source *format = past->file.is_table ? &(Source){ .limits = past->source->limits } : past->source;
-        DecodedRecord d = registry_decode(past->config, format, record->value, record_schema_header(record), arena);
+        DecodedRecord d = registry_decode(past->config, format, record->value, record_context(record, arena), arena);
         if (decoded_needs_lookup(&d, SCHEMA_EVER))
                 past->error = arena_text(past->examples->arena, text_from(d.error)).data;
         past->unreadable += d.error != NULL;

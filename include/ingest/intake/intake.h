@@ -35,7 +35,7 @@ uint64_t record_hash(const Record *record);
 
 /* The last header of that name; absent if there is none. */
 Text record_header(const Record *record, const char *name);
-SchemaHeader record_schema_header(const Record *record);
+RecordContext record_context(const Record *record, Arena *arena);
 /* JSON array of [name, base64 value or null], in order, for a dead letter; "[]" without headers. A name that is not
  * UTF-8 loses the bytes that are not. */
 Text record_headers_write(const Record *record, Arena *arena);

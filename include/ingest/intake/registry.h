@@ -24,7 +24,7 @@ RegistryResult registry_fetch_into_cache(const RegistryConfig *registry, Text sc
 
 /* Decodes a record like record_decode(), but first fetches its schema if that is not cached. If the registry is
  * unavailable, the error says so and decoded_needs_lookup(d, SCHEMA_EVER) is true. */
-DecodedRecord registry_decode(const Config *config, const Source *source, Text value, SchemaHeader header,
+DecodedRecord registry_decode(const Config *config, const Source *source, Text value, RecordContext context,
                               Arena *arena);
 
 /* Checks the registry's URL and login. Returns 0, or -EIO with a message. */

@@ -2,7 +2,7 @@
  * Owns:    nothing; results are in the caller's arena or point into the record.
  * Errors:  an unreadable record sets DecodedRecord.error. JSON that needs no splitting is passed on unparsed.
  * Called:  from any thread. It does no I/O: registry schemas come from schema_cache.h.
- * Sources: decode.c, frame.c, split.c. */
+ * Sources: context.c, decode.c, frame.c, split.c. */
 #pragma once
 
 #include "format/schema.h"
@@ -55,10 +55,24 @@ typedef struct SchemaHeader {
         Text message_type;
 } SchemaHeader;
 
-/* Stores a Kafka header in *header if it identifies a schema, and ignores it otherwise. */
-void schema_header_add(SchemaHeader *header, Text name, Text value);
-/* Extracts the schema headers from a dead letter's stored headers, a JSON array of pairs with base64 values. */
-SchemaHeader schema_header_of_letter(Text headers_json, Arena *arena);
+typedef struct RecordHeader {
+        Text name, value;
+} RecordHeader;
+
+/* What a record has besides its value. All zeros: nothing. It points into the record, unless it is a copy. */
+typedef struct RecordContext {
+        Text key; /* absent: null */
+        RecordHeader *headers;
+        size_t header_count, header_capacity;
+} RecordContext;
+
+void record_context_add_header(RecordContext *context, Text name, Text value, Arena *arena);
+/* Returns the value of the last header of that name; absent if there is none, or it is null. */
+Text record_context_header(RecordContext context, Text name);
+SchemaHeader record_context_schema(RecordContext context);
+RecordContext record_context_copy(RecordContext context, Arena *arena);
+/* headers_json is what a dead letter stores: a JSON array of pairs with base64 values. */
+RecordContext record_context_of_letter(Text key, Text headers_json, Arena *arena);
 
 typedef struct DecodedRecord {
         const char *error; /* Why the record is unreadable, or NULL. It contains no record data. */
@@ -86,7 +100,7 @@ static inline bool record_is_plain_json(const Source *source, Text value)
         return !source->format && text_starts(value, TEXT("{"));
 }
 
-DecodedRecord record_decode(const Source *source, Text value, SchemaHeader header, Arena *arena);
+DecodedRecord record_decode(const Source *source, Text value, RecordContext context, Arena *arena);
 
 /* Yields the next response, which is valid until the following call, or returns false at the end. A tombstone yields
  * one absent text. */
@@ -94,7 +108,7 @@ bool decoded_next(DecodedRecord *d, Text *ret_json);
 
 /* Returns the URL of the record's registry schema if that has never been looked up, and otherwise an absent text. It
  * does not decode the payload. */
-Text record_missing_schema(const Source *source, Text value, SchemaHeader header, Arena *arena);
+Text record_missing_schema(const Source *source, Text value, RecordContext context, Arena *arena);
 
 /* If `reason` says that the record is too long or too deep, returns the configured limit, such as "limits.depth is
  * 64". Otherwise the result is absent. */

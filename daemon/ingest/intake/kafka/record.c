@@ -82,16 +82,16 @@ Text record_header(const Record *record, const char *name)
         return (Text){ value, value ? len : 0 };
 }
 
-SchemaHeader record_schema_header(const Record *record)
+RecordContext record_context(const Record *record, Arena *arena)
 {
-        SchemaHeader header = { 0 };
+        RecordContext context = { .key = record->key };
         const rd_kafka_headers_t *headers = record->native ? headers_of(record) : NULL;
         const char *name;
         const void *value;
         size_t len;
         for (size_t i = 0; headers && !rd_kafka_header_get_all(headers, i, &name, &value, &len); i++)
-                schema_header_add(&header, text_from(name), (Text){ value, value ? len : 0 });
-        return header;
+                record_context_add_header(&context, text_from(name), (Text){ value, value ? len : 0 }, arena);
+        return context;
 }
 
 static void header_write(JsonWriter *w, Arena *arena, const char *name, const void *value, size_t len)
