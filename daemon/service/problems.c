@@ -159,7 +159,8 @@ static void source_problems_add(const Service *s, size_t index, Problems *list)
 {
         static const NoticeId misfits[] = { NOTICE_PASSED_OVER,  NOTICE_NOTHING_JUDGED,    NOTICE_FIELD_MISSING,
                                             NOTICE_FIELD_ABSENT, NOTICE_SCORE_UNREADABLE,  NOTICE_SHARE_CHANGED,
-                                            NOTICE_ID_CONFLICT,  NOTICE_MOSTLY_UNREADABLE, NOTICE_NUMBER_AMBIGUOUS };
+                                            NOTICE_ID_CONFLICT,  NOTICE_MOSTLY_UNREADABLE, NOTICE_NUMBER_AMBIGUOUS,
+                                            NOTICE_TIME_SHIFTED };
         const Source *source = &s->config->sources[index];
         for (size_t i = 0; i < COUNT_OF(misfits); i++) {
                 problems_add_of_source(list, misfits[i], "sources.d, or the survey", source->name,

@@ -87,7 +87,7 @@ static void paths_find_what_they_name(void **state UNUSED)
         const JsonValue *root = json_of(DOCUMENT);
         for (size_t i = 0; i < COUNT_OF(cases); i++) {
                 Path path = path_of(text_from(cases[i].path));
-                const JsonValue *found = path_find(&path, root);
+                const JsonValue *found = path_find(&path, root, NULL);
                 char digits[INTEGER_BYTES];
                 assert_text(path.text, cases[i].path);
                 if (!cases[i].expected) {
@@ -215,14 +215,14 @@ static void beside_a_path_that_leads_nowhere_are_the_keys_that_are_there(void **
                 Path path;
                 TextFault fault;
                 assert_int_equal(path_parse(arena, text_from(cases[i].path), &path, &fault), 0);
-                assert_text(path_near(&path, json_of(cases[i].json), arena), cases[i].near);
+                assert_text(path_near(&path, json_of(cases[i].json), NULL, arena), cases[i].near);
         }
         Buffer many = buffer_in(arena);
         for (int i = 0; i < 200; i++)
                 buffer_putf(&many, "%c\"k%d\":1", i == 0 ? '{' : ',', i);
         buffer_put_char(&many, '}');
         const Path missing = { .segments = &(Segment){ .key = TEXT("x") }, .count = 1 };
-        assert_true(text_ends(path_near(&missing, json_of(buffer_text(&many).data), arena), TEXT("k99, ...")));
+        assert_true(text_ends(path_near(&missing, json_of(buffer_text(&many).data), NULL, arena), TEXT("k99, ...")));
 }
 
 static void integers_keep_all_their_bits(void **state UNUSED)

@@ -43,7 +43,8 @@ static const JsonValue *value_at(Arena *arena, const JsonValue *root, Text path)
         TextFault fault;
         if (path_parse(arena, path, &parsed, &fault) < 0)
                 return NULL;
-        return connect_value(path_find(&parsed, root), json_get(root, TEXT("schema")), &parsed, arena);
+        EmbeddedJson embedded = { arena, SAMPLE_LIMITS };
+        return connect_value(path_find(&parsed, root, &embedded), json_get(root, TEXT("schema")), &parsed, arena);
 }
 
 bool sample_is_na(const JsonValue *value)
@@ -260,11 +261,24 @@ static bool member_is_redundant(const JsonValue *object, Text key)
         return spelling_is_one_of(key, "labels|displayedvalues|definition|ttc|prettyformat");
 }
 
+/* Returns the object, or array of objects, that a string holds, and otherwise the value itself. The output of kcat -J
+ * has each record in such a string, but a path into that would match nothing in the topic. */
+static const JsonValue *embedded_document_open(const LeafWalk *walk, const JsonValue *value)
+{
+        const JsonValue *root = walk->sample->responses[walk->response];
+        const bool is_of_kcat = json_get(root, TEXT("partition")) && json_get(root, TEXT("offset"));
+        if (is_of_kcat && value == json_get(root, TEXT("payload")))
+                return value;
+
+        const JsonValue *document = embedded_json_open(&(EmbeddedJson){ walk->sample->arena, SAMPLE_LIMITS }, value);
+        return json_type(document) == JSON_OBJECT || json_type(json_at(document, 0)) == JSON_OBJECT ? document : value;
+}
+
 static void leaves_collect(const LeafWalk *walk, SampleLeaf at, const JsonValue *value)
 {
         ResponseSample *s = walk->sample;
         size_t index = 0;
-        value = connect_value(value, NULL, NULL, s->arena);
+        value = embedded_document_open(walk, connect_value(value, NULL, NULL, s->arena));
         if (json_type(value) != JSON_OBJECT && json_type(json_at(value, 0)) != JSON_OBJECT) {
                 leaf_add(s, at);
                 return;
@@ -292,7 +306,7 @@ const char *sample_add(ResponseSample *s, Text json)
         const JsonValue *root;
         if (s->count == SAMPLE_RESPONSES_MAX)
                 return NULL;
-        JsonFault fault = json_read(s->arena, json_unframed(json), (JsonLimits){ SAMPLE_RECORD_BYTES_MAX, 64 }, &root);
+        JsonFault fault = json_read(s->arena, json_unframed(json), SAMPLE_LIMITS, &root);
         if (fault == JSON_FAULT_TOO_LONG)
                 return "larger than 1 MiB; sample a smaller record";
         if (fault != JSON_FAULT_NONE)

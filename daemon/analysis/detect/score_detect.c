@@ -436,7 +436,7 @@ const char *score_uncertainty_message(const ResponseSample *s, ScoreCandidates c
                 return "one field could be the score, but neither its name nor its values show that it is";
         for (size_t i = 0; i < s->leaf_count; i++)
                 if (text_starts(s->leaves[i].example, TEXT("{\"")))
-                        return "no field looks like a score (JSON inside a string, as from kcat -J, is not read)";
+                        return "no field looks like a score (if the sample is from kcat -J, take it again without -J)";
         return "no field looks like a score";
 }
 

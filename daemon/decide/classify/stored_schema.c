@@ -40,8 +40,9 @@ Text dead_letter_json(Store *store, const Config *config, const DeadLetterRow *r
                 return json_unframed(row->value);
         const RecordContext context = record_context_of_letter(row->key, row->headers, arena);
         DecodedRecord d = record_decode(source, row->value, context, arena);
-        if (d.schema_url.data && !d.has_schema && stored_schema_load(store, d.schema_url, arena) > 0)
-                d = record_decode(source, row->value, context, arena);
+        for (int i = 0; i < RECORD_SCHEMAS_MAX; i++)
+                if (d.schema_url.data && !d.has_schema && stored_schema_load(store, d.schema_url, arena) > 0)
+                        d = record_decode(source, row->value, context, arena);
         if (d.schema_url.data && !d.has_schema)
                 d.json = decode_with_legacy_stored_schema(store, source, d.schema_id, row->value, context, arena);
         return json_unframed(d.json);

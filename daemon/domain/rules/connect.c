@@ -33,11 +33,19 @@ static bool row_is_deleted(const JsonValue *row)
                 (json_get(row, TEXT("before")) || json_get(json_get(row, TEXT("source")), TEXT("connector"))));
 }
 
-/* This runs for every record, so "payload" is looked up only in records that are small enough to be a converter's
- * envelope, which has just "payload" and "schema". */
+/* A converter's envelope has just "payload" and "schema", to which the decoder may have added the key and the headers.
+ * This runs for every record, so the size is tested before anything is looked up. */
+static bool may_be_envelope(const JsonValue *record)
+{
+        const size_t count = json_count(record);
+        if (count > 4)
+                return false;
+        return count - !!json_get(record, TEXT(RECORD_KEY)) - !!json_get(record, TEXT(HEADERS_KEY)) <= 2;
+}
+
 bool connect_is_deletion(const JsonValue *record)
 {
-        return row_is_deleted(record) || (json_count(record) <= 2 && row_is_deleted(json_get(record, TEXT("payload"))));
+        return row_is_deleted(record) || (may_be_envelope(record) && row_is_deleted(json_get(record, TEXT("payload"))));
 }
 
 static const JsonValue *member_schema(const JsonValue *schema, const Segment *segment)

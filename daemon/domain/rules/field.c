@@ -333,17 +333,25 @@ static const JsonValue *segment_find(const Segment *segment, const JsonValue *va
                                                 : segment_search(segment, value);
 }
 
-const JsonValue *path_find_below(const Path *path, const JsonValue *branch)
+static const JsonValue *segment_follow(const Segment *segment, const JsonValue *value, EmbeddedJson *embedded)
+{
+        const JsonValue *found = segment_find(segment, value);
+        if (found || json_type(value) != JSON_TEXT)
+                return found;
+        return segment_find(segment, embedded_json_open(embedded, value));
+}
+
+const JsonValue *path_find_below(const Path *path, const JsonValue *branch, EmbeddedJson *embedded)
 {
         const JsonValue *value = branch;
         for (size_t i = 1; i < path->count && value; i++)
-                value = segment_find(&path->segments[i], value);
+                value = segment_follow(&path->segments[i], value, embedded);
         return value;
 }
 
-const JsonValue *path_find(const Path *path, const JsonValue *root)
+const JsonValue *path_find(const Path *path, const JsonValue *root, EmbeddedJson *embedded)
 {
-        return path_find_below(path, json_get(root, path->segments[0].key));
+        return path_find_below(path, json_get(root, path->segments[0].key), embedded);
 }
 
 /* As it is written in a path. */
@@ -363,14 +371,14 @@ static void segment_put(Buffer *b, const Segment *segment)
                 buffer_putf(b, is_plain ? "%s" TEXT_F : "%s'" TEXT_F "'", b->len > 0 ? "." : "", TEXT_ARG(key));
 }
 
-Text path_near(const Path *path, const JsonValue *root, Arena *arena)
+Text path_near(const Path *path, const JsonValue *root, EmbeddedJson *embedded, Arena *arena)
 {
         Buffer parent = buffer_in(arena), near = buffer_in(arena);
         const JsonValue *value = root;
         size_t shown = 0;
         const Segment *search = NULL; /* that found no item: the items' keys are listed */
         for (const Segment *s = path->segments; s < path->segments + path->count; s++) {
-                const JsonValue *next = segment_find(s, value);
+                const JsonValue *next = embedded_json_open(embedded, segment_find(s, value));
                 if (!next && s->kind == SEGMENT_SEARCH && json_text(segment_member(s, json_at(value, 0))).data)
                         search = s;
                 if (json_count(next) == 0)

@@ -1,6 +1,7 @@
 #include "rules/fit.h"
 
 #include <math.h>
+#include <stdlib.h>
 
 #include "text/sink.h"
 #include "values/placeholder.h"
@@ -11,7 +12,10 @@ enum {
         SHARE_WINDOW = 100,
         SHARE_BEFORE_MAX = 4000,
         EXAMPLE_BYTES_MAX = 40,
-        MISFITS_NEEDED = 10, /* what the service itself needs finds a place, whatever else is missing */
+        LAG_RUN_MIN = 10,    /* responses in a row whose times suggest another zone */
+        LAG_HOURS_MAX = 14,
+        LAG_SLACK_MINUTES = 3,
+        MISFITS_NEEDED = 11, /* what the service itself needs finds a place, whatever else is missing */
 };
 static const double SURPRISE = 9; /* chance would need a milliard windows */
 
@@ -50,6 +54,7 @@ NoticeId misfit_notice(const Misfit *m)
                : m->what == MISFIT_SHARE     ? NOTICE_SHARE_CHANGED
                : m->what == MISFIT_SCORE     ? NOTICE_SCORE_UNREADABLE
                : m->what == MISFIT_DECIMALS  ? NOTICE_NUMBER_AMBIGUOUS
+               : m->what == MISFIT_ZONE      ? NOTICE_TIME_SHIFTED
                : m->what == MISFIT_TERRITORY ? NOTICE_TERRITORY_UNKNOWN
                : m->what == MISFIT_OWNER     ? NOTICE_OWNER_UNKNOWN
                : m->is_hint                  ? NOTICE_FIELD_ABSENT
@@ -58,6 +63,8 @@ NoticeId misfit_notice(const Misfit *m)
 
 static uint8_t recovery_bit(NoticeId notice)
 {
+        if (notice == NOTICE_TIME_SHIFTED)
+                return 8;
         return notice == NOTICE_NOTHING_JUDGED ? 1 : notice == NOTICE_FIELD_MISSING ? 2 : notice == NOTICE_SCORE_UNREADABLE ? 4 : 0;
 }
 
@@ -182,6 +189,40 @@ static void field_look(Fit *fit, Response *r, const FieldPlace *place, Arena *sc
                              (was_seen && !(place->field == FIELD_CUSTOMER && r->source->anonymous == ANONYMOUS_COUNT));
 }
 
+/* Returns the lag in half hours if it looks like a zone's offset, and otherwise 0. */
+static int zone_lag_find(Response *r)
+{
+        const int64_t half_hour_us = SPAN_HOUR.us / 2;
+        Span lag;
+        if (!response_time_lag(r, &lag) || llabs(lag.us) > span_times(SPAN_HOUR, LAG_HOURS_MAX + 1).us)
+                return 0;
+        const int64_t half_hours = llround((double)lag.us / (double)half_hour_us);
+        const bool is_exact = llabs(lag.us - half_hours * half_hour_us) <= span_times(SPAN_MINUTE, LAG_SLACK_MINUTES).us;
+        return is_exact && llabs(half_hours) >= 2 ? (int)half_hours : 0;
+}
+
+static void zone_look(Fit *fit, Response *r, const FieldPlace *place, Arena *scratch)
+{
+        const int lag = zone_lag_find(r);
+        fit->lag_run = lag == fit->lag_half_hours ? fit->lag_run + 1 : 1;
+        fit->lag_half_hours = lag;
+        if (fit->lag_run != LAG_RUN_MIN)
+                return;
+        if (lag == 0) {
+                misfit_end(fit, MISFIT_ZONE);
+                return;
+        }
+        if (is_wrong(fit, MISFIT_ZONE))
+                return;
+
+        Misfit *m = misfit_begin(fit, MISFIT_ZONE,
+                                 arena_textf(scratch, "submitted, at " TEXT_F ", is %g h %s than Kafka's timestamp in %d responses in a row",
+                                             TEXT_ARG(place->paths[0].text), abs(lag) / 2.0, lag > 0 ? "earlier" : "later", LAG_RUN_MIN));
+        must(m != NULL);
+        m->since = r->place.record_time;
+        m->is_hint = true;
+}
+
 /* Another format, or the time of another zone: then the record's time is used, and the window is a wrong one. */
 static void time_look(Fit *fit, Response *r, const FieldPlace *place, Arena *scratch)
 {
@@ -189,6 +230,7 @@ static void time_look(Fit *fit, Response *r, const FieldPlace *place, Arena *scr
                 field_look(fit, r, place, scratch);
                 return;
         }
+        zone_look(fit, r, place, scratch);
         response_date(r);
         fit->memory.seen |= UINT64_C(1) << FIELD_SUBMITTED;
         if (fit_count(fit, FIELD_SUBMITTED, r->submitted_note == SUBMITTED_GIVEN, r->place.record_time))
@@ -479,6 +521,8 @@ uint64_t fit_mapping(const Source *source, const RuleSet *rules)
 uint64_t fit_settings(const Source *source, const FieldTable *fields, const RuleSet *rules)
 {
         uint64_t hash = fit_mapping(source, rules);
+        if (source->counts_local_time) /* The hash is stored, so it stays the same for all other sources. */
+                hash = mix(hash, text_hash(source->zone->name));
         for (const FieldPlace *place = source->places; place < source->places + source->place_count; place++) {
                 hash = mix(mix(hash, fields->fields[place->field].type), (uint64_t)place->decimal_mark);
                 hash = mix(hash, place->unit.data != NULL);

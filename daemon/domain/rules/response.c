@@ -65,7 +65,7 @@ static const JsonValue *path_look(Response *r, const FieldPlace *place, size_t i
                 r->branch = json_get(r->root, key);
         }
         const bool may_have_schema = text_equal(key, TEXT("payload")) && place->field != FIELD_ID;
-        return connect_value(path_find_below(path, r->branch),
+        return connect_value(path_find_below(path, r->branch, &r->embedded),
                              may_have_schema ? json_get(r->root, TEXT("schema")) : NULL, path, r->arena);
 }
 
@@ -495,7 +495,7 @@ Text response_near(Response *r, FieldId field, Arena *arena)
 {
         const FieldPlace *place = r->source->place_of[field];
         bool is_absent = place && !response_has(r, field) && response_value(r, field)->why == WHY_ABSENT;
-        return is_absent ? path_near(&place->paths[0], r->root, arena) : TEXT_NONE;
+        return is_absent ? path_near(&place->paths[0], r->root, &r->embedded, arena) : TEXT_NONE;
 }
 
 const char *response_remedy(Response *r, FieldId field)
@@ -636,6 +636,21 @@ void response_date(Response *r)
                 r->submitted_note = SUBMITTED_UNDATED;
 }
 
+bool response_time_lag(Response *r, Span *ret)
+{
+        ValueWhy why;
+        const FieldPlace *named = r->source->place_of[FIELD_SUBMITTED];
+        const JsonValue *value = named ? single_choice(place_find(r, named, FIELD_TYPE_TEXT, &why)) : NULL;
+        WallTime given;
+        bool has_zone = false;
+        if (!value || r->place.is_undated || (wall_parse(text_trim(json_text(value)), &given, &has_zone) && has_zone))
+                return false;
+        if (!timestamp_read(r->source, value, &given))
+                return false;
+        *ret = wall_since(r->place.record_time, given);
+        return true;
+}
+
 Place response_date_place(Response *r)
 {
         response_date(r);
@@ -660,6 +675,7 @@ static void response_begin(Response *r, const FieldTable *fields, const JsonValu
         r->root = root;
         r->branch_key = TEXT_NONE;
         r->branch = NULL;
+        r->embedded = (EmbeddedJson){ arena };
         r->folded = NULL;
         r->entered_by = TEXT_NONE;
         r->lacks_customer_id = false;
@@ -700,6 +716,7 @@ const char *response_read(const Source *source, const FieldTable *fields, const 
                 return "not a JSON object";
         response_begin(ret, fields, root, arena);
         ret->source = source;
+        ret->embedded.limits = source->limits;
         ret->place = *place;
         ret->traceparent = TEXT_NONE;
         const FieldPlace *named = source->place_of[FIELD_ID];
@@ -718,6 +735,7 @@ Text response_customer(const Source *source, const FieldTable *fields, const Jso
 {
         Response r = { .source = source };
         response_begin(&r, fields, root, arena);
+        r.embedded.limits = source->limits;
         return json_type(root) == JSON_OBJECT ? response_text(&r, FIELD_CUSTOMER) : TEXT_NONE;
 }
 
@@ -752,6 +770,7 @@ void response_keep(Response *r, Arena *arena)
         r->traceparent = arena_text(arena, r->traceparent);
         r->arena = arena;
         r->root = r->branch = NULL;
+        r->embedded = (EmbeddedJson){ arena };
         r->branch_key = TEXT_NONE;
         r->folded = NULL;
 }

@@ -219,6 +219,17 @@ static bool epoch_read(const JsonValue *value, Text text, WallTime *ret)
         return true;
 }
 
+/* For a column without a zone, a connector counts the wall clock as if it were UTC. */
+static bool source_epoch_read(const Source *source, const Zone *zone, const JsonValue *value, Text text, WallTime *ret)
+{
+        WallTime t;
+        if (!epoch_read(value, text, &t))
+                return false;
+        const Civil wall_clock = civil_from_us(t.us);
+        *ret = source->counts_local_time ? zone_instant(zone, &wall_clock) : t;
+        return true;
+}
+
 bool timestamp_of_record(int64_t count, WallTime now, WallTime *ret)
 {
         WallTime t;
@@ -238,7 +249,8 @@ bool timestamp_read(const Source *source, const JsonValue *value, WallTime *ret)
                 source->timestamp_format == TIMESTAMP_PATTERN
                         ? text.data && (timestamp_pattern_read(source->timestamp_pattern, zone, text, &t) ||
                                         iso8601_read(text, zone, &t))
-                        : iso8601_read(text, zone, &t) || epoch_read(value, text, &t) || spelled_read(text, zone, &t);
+                        : iso8601_read(text, zone, &t) || source_epoch_read(source, zone, value, text, &t) ||
+                                  spelled_read(text, zone, &t);
         if (!is_read || t.us < SECONDS_MIN * 1000000)
                 return false;
         *ret = t;

@@ -33,7 +33,7 @@ static uint64_t shadow_routes_hash(const RouteTable *table)
 static bool is_about_mapping(NoticeId id)
 {
         return id == NOTICE_FIELD_MISSING || id == NOTICE_NOTHING_JUDGED || id == NOTICE_SCORE_UNREADABLE ||
-               id == NOTICE_NUMBER_AMBIGUOUS;
+               id == NOTICE_NUMBER_AMBIGUOUS || id == NOTICE_TIME_SHIFTED;
 }
 
 /* Closes the problems of removed sources, and the mapping problems of changed_source, which may be absent. Problems

@@ -41,6 +41,7 @@ typedef struct PathWalk {
         Arena *scratch;
         ArraySelector *selectors;
         size_t selector_count, selector_capacity;
+        EmbeddedJson *embedded;    /* of the record that is walked */
         const Place *unclassified; /* NULL while a classified record is walked */
         bool is_scored;
 } PathWalk;
@@ -127,7 +128,7 @@ static void value_paths_collect(const PathWalk *w, const JsonValue *value, uint6
                 p->candidates[p->count] = (PathCandidate){ path_id(hash), *w->unclassified };
                 p->candidates[p->count++].place.topic = TEXT_NONE; /* a reload may free the topic's name */
         }
-        for (JsonWalk child = json_walk(value); json_next(&child);)
+        for (JsonWalk child = json_walk(embedded_json_open(w->embedded, value)); json_next(&child);)
                 value_paths_collect(w, child.value,
                                     child.is_object ? path_hash_extend(hash, child.key)
                                                     : array_item_path_hash(w, hash, child.value));
@@ -135,11 +136,11 @@ static void value_paths_collect(const PathWalk *w, const JsonValue *value, uint6
 
 /* Returns whether a mapped score path has a value. Only the paths of such records are remembered, because a rule may
  * classify a record of an unknown survey form by its comment alone. */
-static bool has_score(const Source *source, const JsonValue *root)
+static bool has_score(const Source *source, const JsonValue *root, EmbeddedJson *embedded)
 {
         for (const FieldPlace *p = source->places; p < source->places + source->place_count; p++)
                 for (size_t i = 0; p->has_scale && i < p->path_count; i++)
-                        if (json_type(path_find(&p->paths[i], root)) > JSON_NULL)
+                        if (json_type(path_find(&p->paths[i], root, embedded)) > JSON_NULL)
                                 return true;
         return false;
 }
@@ -155,7 +156,8 @@ static void item_paths_collect(PathWalk *w, const AuditItem *item)
             json_read(w->scratch, json_unframed(item->json), w->audit->source->limits, &root) != JSON_FAULT_NONE)
                 return;
         w->unclassified = is_suspect ? &item->place : NULL;
-        w->is_scored = has_score(w->audit->source, root);
+        w->embedded = &(EmbeddedJson){ w->scratch, w->audit->source->limits };
+        w->is_scored = has_score(w->audit->source, root, w->embedded);
         value_paths_collect(w, root, 0);
 }
 

@@ -53,6 +53,7 @@ struct AuditOpinion {
 /* The parsed JSON of one response, and the mood that its mapped scores show. */
 typedef struct ScoreReading {
         const JsonValue *root; /* NULL if the response needs no second opinion, or is not a JSON object */
+        EmbeddedJson *embedded;
         Mood mapped;
         bool is_off_scale;
 } ScoreReading;
@@ -119,9 +120,9 @@ static void mapped_mood_read(const Audit *a, Response *r, uint64_t fields, Score
                 mapped_mood_read(a, r, UINT64_C(1) << FIELD_CSAT, reading);
 }
 
-static bool guessed_score_read(const ScoreGuess *guess, const JsonValue *root, double *ret)
+static bool guessed_score_read(const ScoreGuess *guess, const ScoreReading *reading, double *ret)
 {
-        const JsonValue *value = path_find(&guess->path, root);
+        const JsonValue *value = path_find(&guess->path, reading->root, reading->embedded);
         const Text text = text_trim(json_text(json_count(value) == 1 ? json_at(value, 0) : value));
         int point = 1;
         if (!guess->labels)
@@ -139,7 +140,7 @@ static KnownGuess *guess_find(AuditOpinion *o, const ScoreReading *reading, doub
 {
         for (KnownGuess *k = o->guesses; reading->root && k < o->guesses + o->guess_count; k++)
                 if (k->is_for_scored == (reading->mapped != MOOD_UNKNOWN) && !k->is_ordinary &&
-                    guessed_score_read(&k->guess, reading->root, ret_score))
+                    guessed_score_read(&k->guess, reading, ret_score))
                         return k;
         return NULL;
 }
@@ -167,12 +168,12 @@ static Mood guess_mood(const KnownGuess *k, const ScoreReading *reading, double 
 
 /* ---- detection -------------------------------------------------------------------------------------------------- */
 
-static bool is_mapped_score(const Source *source, const Path *path, const JsonValue *root)
+static bool is_mapped_score(const Source *source, const Path *path, const ScoreReading *reading)
 {
-        const JsonValue *value = path_find(path, root);
+        const JsonValue *value = path_find(path, reading->root, reading->embedded);
         for (const FieldPlace *p = source->places; value && p < source->places + source->place_count; p++)
                 for (size_t i = 0; p->has_scale && i < p->path_count; i++)
-                        if (path_find(&p->paths[i], root) == value)
+                        if (path_find(&p->paths[i], reading->root, reading->embedded) == value)
                                 return true;
         return false;
 }
@@ -183,8 +184,8 @@ static void guesses_mark_seen_with_mapped_score(const Audit *a, const ScoreReadi
         AuditOpinion *o = a->opinion;
         for (KnownGuess *k = o->guesses; reading->mapped != MOOD_UNKNOWN && k < o->guesses + o->guess_count; k++)
                 k->is_ordinary |= !k->is_for_scored && !k->guess.is_overall &&
-                                  path_find(&k->guess.path, reading->root) &&
-                                  !is_mapped_score(a->source, &k->guess.path, reading->root);
+                                  path_find(&k->guess.path, reading->root, reading->embedded) &&
+                                  !is_mapped_score(a->source, &k->guess.path, reading);
 }
 
 static void guess_add(const Audit *a, const ScoreGuess *guess, bool is_for_scored)
@@ -207,7 +208,7 @@ static void sample_detect_scores(const Audit *a, const AuditBatch *batch, const 
 {
         AuditOpinion *o = a->opinion;
         Text sample[SAMPLE_UNSCORED];
-        const JsonValue *roots[SAMPLE_UNSCORED];
+        const ScoreReading *sampled[SAMPLE_UNSCORED];
         size_t count = 0;
         double score;
         if (!a->detect_scores || o->sampled[is_scored] > SAMPLED_AT_FIRST + o->seen / SAMPLED_EVERY)
@@ -216,13 +217,13 @@ static void sample_detect_scores(const Audit *a, const AuditBatch *batch, const 
                 if (!readings[i].root || (readings[i].mapped != MOOD_UNKNOWN) != is_scored ||
                     guess_find(o, &readings[i], &score))
                         continue;
-                roots[count] = readings[i].root;
+                sampled[count] = &readings[i];
                 sample[count++] = batch->items[i].json;
         }
         o->sampled[is_scored] += (int64_t)count;
         const ScoreGuesses found = count > 0 ? a->detect_scores(sample, count, arena) : (ScoreGuesses){ 0 };
         for (size_t i = 0; is_scored && i < found.count * count; i++)
-                if (is_mapped_score(a->source, &found.items[i / count].path, roots[i % count]))
+                if (is_mapped_score(a->source, &found.items[i / count].path, sampled[i % count]))
                         return;
         for (size_t i = 0; i < found.count; i++)
                 if (!is_scored || found.items[i].is_overall)
@@ -435,6 +436,8 @@ static ScoreReading item_scores_read(const Audit *a, AuditItem *item, uint64_t f
         if (json_read(arena, json_unframed(item->json), limits, &reading.root) != JSON_FAULT_NONE ||
             json_type(reading.root) != JSON_OBJECT)
                 return (ScoreReading){ 0 };
+        reading.embedded = arena_new_of(arena, EmbeddedJson);
+        *reading.embedded = (EmbeddedJson){ arena, limits };
         item->is_exempt = connect_is_deletion(reading.root);
         (void)!response_read(a->source, &a->config->fields, reading.root, &item->place, arena, &r);
         mapped_mood_read(a, &r, fields, &reading);

@@ -369,7 +369,8 @@ static Text record_add_or_get_missing_schema_url(Auditor *x, const Record *recor
                 return TEXT_NONE;
         }
         arena_reset(f->decoding);
-        DecodedRecord d = record_decode(x->audit.source, record->value, record_context(record, f->decoding), f->decoding);
+        DecodedRecord d =
+                record_decode(x->audit.source, record->value, record_context(record, f->decoding), f->decoding);
         if (recheck_is_due(&x->recheck, &d))
                 return d.schema_url;
         if (d.error || d.count == 0)

@@ -9,7 +9,8 @@ enum {
 
 static const NoticeId MISFIT_NOTICES[] = { NOTICE_FIELD_MISSING,    NOTICE_NOTHING_JUDGED,    NOTICE_SHARE_CHANGED,
                                            NOTICE_SCORE_UNREADABLE, NOTICE_TERRITORY_UNKNOWN, NOTICE_FIELD_ABSENT,
-                                           NOTICE_OWNER_UNKNOWN, NOTICE_NUMBER_AMBIGUOUS, NOTICE_FITS_AGAIN };
+                                           NOTICE_OWNER_UNKNOWN, NOTICE_NUMBER_AMBIGUOUS, NOTICE_TIME_SHIFTED,
+                                           NOTICE_FITS_AGAIN };
 
 void fits_renew(Feed *f, const Config *before)
 {

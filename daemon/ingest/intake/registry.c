@@ -381,15 +381,18 @@ RegistryResult registry_fetch_into_cache(const RegistryConfig *registry, Text sc
         return (RegistryResult){ .bundle = buffer_text(&bundle), .is_ambiguous = f.is_ambiguous };
 }
 
-DecodedRecord registry_decode(const Config *config, const Source *source, Text value, RecordContext context, Arena *arena)
+DecodedRecord registry_decode(const Config *config, const Source *source, Text value, RecordContext context,
+                              Arena *arena)
 {
         DecodedRecord d = record_decode(source, value, context, arena);
-        if (!decoded_needs_lookup(&d, SCHEMA_EVER))
-                return d;
-        const Text error = registry_fetch_into_cache(config->kafka.registry, d.schema_url, NULL, arena).error;
-        if (!error.data)
-                return record_decode(source, value, context, arena);
-        d.error = error.data;
+        for (int i = 0; i < RECORD_SCHEMAS_MAX && decoded_needs_lookup(&d, SCHEMA_EVER); i++) {
+                const Text error = registry_fetch_into_cache(config->kafka.registry, d.schema_url, NULL, arena).error;
+                if (error.data) {
+                        d.error = error.data;
+                        return d;
+                }
+                d = record_decode(source, value, context, arena);
+        }
         return d;
 }
 

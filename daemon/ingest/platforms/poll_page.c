@@ -24,7 +24,7 @@ static const JsonValue *value_at(const Path *path, const JsonValue *root)
 {
         if (!path)
                 return NULL;
-        return path->count == 0 ? root : path_find(path, root);
+        return path->count == 0 ? root : path_find(path, root, NULL);
 }
 
 /* Returns false for an absent value, null, false, zero, an empty text or an empty container. */
@@ -198,7 +198,7 @@ static Text missing_items_message(const SourcePoll *poll, const JsonValue *root,
         const Text error = page_error_message(poll, root, arena);
         if (error.data)
                 return arena_join(arena, TEXT("the page has no items, and says: "), error);
-        const Text near = poll->items->count > 0 ? path_near(poll->items, root, arena) : TEXT("");
+        const Text near = poll->items->count > 0 ? path_near(poll->items, root, NULL, arena) : TEXT("");
         return arena_textf(arena, "the page has no array at poll.items \"" TEXT_F "\"%s" TEXT_F,
                            TEXT_ARG(poll->items->text), near.len > 0 ? "; it has " : "",
                            TEXT_ARG(platform_text_sanitise(poll, near, arena)));

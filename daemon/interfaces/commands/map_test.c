@@ -121,7 +121,7 @@ static DecodedRecord sample_decode(const MapTest *t, Text value, Arena *arena)
 static void record_explain(MapTest *t, Classifier *classifier, DecodedRecord *d, WallTime now, Arena *scratch)
 {
         Place place = { .topic = t->source->topic, .record_time = now };
-        const Text near = d->unsplit ? path_near(t->source->format->split, d->unsplit, scratch) : TEXT_NONE;
+        const Text near = d->unsplit ? path_near(t->source->format->split, d->unsplit, NULL, scratch) : TEXT_NONE;
         if (d->error)
                 judge_explain_undecodable(t->source, d->error, near, &t->q->json);
         t->unreadable += d->error != NULL;

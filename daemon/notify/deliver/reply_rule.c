@@ -72,7 +72,7 @@ const ReplyRule *reply_rule_find(const ReplyRule *rules, const Reply *reply, Are
                 (void)json_read_in(scratch, text_without_bom(reply->body), &root);
         for (const ReplyRule *rule = rules; rule; rule = rule->next)
                 if (rule->status == reply->status &&
-                    (rule->at.count == 0 || value_matches(path_find_below(&rule->at, root), rule->is)))
+                    (rule->at.count == 0 || value_matches(path_find_below(&rule->at, root, NULL), rule->is)))
                         return rule;
         return NULL;
 }

@@ -642,6 +642,8 @@ const Option OPTIONS[] = {
           .sentence = "minimum and maximum; values outside are treated as unknown" },
         { "source.fields.*.decimal_mark", OPTION_CHOICE, ".|,",
           .sentence = "how to read numbers such as \"1.200\" and \"1,200\"; the other sign separates thousands" },
+        { "source.fields.*.local", OPTION_FLAG,
+          .sentence = "for submitted: an epoch count is of the wall clock in the source's time_zone, not of UTC" },
         { "source.fields.*.reversed", OPTION_FLAG, .fallback = "false",
           .sentence = "the scale's minimum is the best score; rules, alerts and reports get mirrored values" },
         { "source.fields.*.label", OPTION_TEXT,

@@ -1,4 +1,5 @@
 #include "avro.h"
+#include "extras.h"
 #include "format/record_file.h"
 #include "format/schema_cache.h"
 #include "frame.h"
@@ -18,7 +19,8 @@ Text apicurio_url(Text registry_url, Arena *arena)
                           TEXT("/apis/registry/v2"));
 }
 
-static Text schema_url(const Source *source, RecordFrame frame, Arena *arena)
+/* subject_suffix is "-value" or "-key". */
+static Text schema_url(const Source *source, RecordFrame frame, Text subject_suffix, Arena *arena)
 {
         const RecordFormat *format = source->format;
         if (frame.id_kind == SCHEMA_ID_GUID)
@@ -26,7 +28,7 @@ static Text schema_url(const Source *source, RecordFrame frame, Arena *arena)
         const Text apicurio = apicurio_url(format->registry_url, arena);
         if (!apicurio.data)
                 return arena_join(arena, format->registry_url, TEXT("/schemas/ids/"), frame.id, TEXT(SCHEMA_SUBJECT),
-                                  source->topic, TEXT("-value"));
+                                  source->topic, subject_suffix);
         const SchemaIdKind kind =
                 frame.kind == FRAME_ID && format->prefix_ids != SCHEMA_ID_PLAIN ? format->prefix_ids : frame.id_kind;
         if (kind == SCHEMA_ID_PLAIN)
@@ -36,16 +38,41 @@ static Text schema_url(const Source *source, RecordFrame frame, Arena *arena)
                           kind == SCHEMA_ID_LONG ? TEXT(SCHEMA_ASSUMED) : TEXT(""));
 }
 
+/* Returns the frame of a key that the source maps. It has an ID only if a registry can have the key's schema. */
+static RecordFrame key_frame(const Source *source, RecordContext context, Arena *arena)
+{
+        const RecordFormat *format = source->format;
+        if (!format || !format->uses_key || !format->registry_url.data)
+                return (RecordFrame){ FRAME_NONE };
+        const SchemaHeader header = {
+                .confluent = record_context_header(context, TEXT("__key_schema_id")),
+                .global_id = record_context_header(context, TEXT("apicurio.key.globalId")),
+                .content_id = record_context_header(context, TEXT("apicurio.key.contentId")),
+        };
+        const RecordFrame frame = frame_parse(context.key, header, 0, arena);
+        const bool has_id = context.key.len > 0 && !frame.error && frame.id.data && !text_is(frame.id, "0");
+        return has_id ? frame : (RecordFrame){ FRAME_NONE };
+}
+
+static Text url_unless_cached(Text url, Arena *arena)
+{
+        const CachedSchema cached = schema_cache_get(url, arena);
+        return cached.schema || cached.error ? TEXT_NONE : url;
+}
+
 Text record_missing_schema(const Source *source, Text value, RecordContext context, Arena *arena)
 {
         const RecordFormat *format = source->format;
         const RecordFrame frame = frame_parse(value, record_context_schema(context), 0, arena);
         const bool uses_registry = format && !format->schema && format->registry_url.data;
-        if (!uses_registry || frame.error || !frame.id.data)
-                return TEXT_NONE;
-        const Text url = schema_url(source, frame, arena);
-        const CachedSchema cached = schema_cache_get(url, arena);
-        return cached.schema || cached.error ? TEXT_NONE : url;
+        Text url = TEXT_NONE;
+        if (uses_registry && !frame.error && frame.id.data)
+                url = url_unless_cached(schema_url(source, frame, TEXT("-value"), arena), arena);
+
+        const RecordFrame key = key_frame(source, context, arena);
+        if (!url.data && key.id.data)
+                url = url_unless_cached(schema_url(source, key, TEXT("-key"), arena), arena);
+        return url;
 }
 
 /* The following static functions return NULL, or why the record is unreadable. */
@@ -100,9 +127,10 @@ static const char *decode_with_schema_file(const Source *source, Text value, Rec
         return error;
 }
 
-static const char *decode_with_registry_schema(const Source *source, RecordFrame frame, Arena *arena, DecodedRecord *d)
+static const char *decode_with_registry_schema(const Source *source, RecordFrame frame, Text subject_suffix,
+                                               Arena *arena, DecodedRecord *d)
 {
-        d->schema_url = schema_url(source, frame, arena);
+        d->schema_url = schema_url(source, frame, subject_suffix, arena);
         d->schema_id = frame.id;
         const CachedSchema cached = schema_cache_get(d->schema_url, arena);
         d->has_schema = cached.schema != NULL;
@@ -127,10 +155,52 @@ static const char *value_decode(const Source *source, Text value, SchemaHeader h
         if (frame.error)
                 return frame.error;
         if (format && format->registry_url.data && frame.id.data)
-                return decode_with_registry_schema(source, frame, arena, d);
+                return decode_with_registry_schema(source, frame, TEXT("-value"), arena, d);
         if (!begins_like_json(frame.payload) && (frame.kind != FRAME_NONE || record_file_is_binary(value)))
                 return frame.id.data ? NEEDS_REGISTRY : NEEDS_FILE;
         d->json = frame.payload;
+        return NULL;
+}
+
+/* MongoDB's connector sends the whole document as one JSON string. */
+static Text string_document_unwrap(const Source *source, Text json, Arena *arena)
+{
+        const JsonValue *root;
+        if (!text_starts(json, TEXT("\"")) || json_read(arena, json, source->limits, &root) != JSON_FAULT_NONE)
+                return json;
+        const Text inner = text_trim(json_text(root));
+        return text_starts(inner, TEXT("{")) || text_starts(inner, TEXT("[")) ? inner : json;
+}
+
+/* A key without its schema makes the record unreadable, so that the caller looks the schema up. An 8-byte integer can
+ * begin like a schema's prefix, and is read as an integer once the registry has been asked. */
+static const char *key_decode(const Source *source, RecordContext context, Arena *arena, DecodedRecord *d)
+{
+        const RecordFrame frame = key_frame(source, context, arena);
+        DecodedRecord key = { 0 };
+        if (frame.id.data)
+                key.error = decode_with_registry_schema(source, frame, TEXT("-key"), arena, &key);
+
+        const bool may_be_integer = context.key.len == sizeof(int64_t) && !decoded_needs_lookup(&key, SCHEMA_EVER);
+        if (key.error && !may_be_integer) {
+                d->schema_url = key.schema_url;
+                d->schema_id = key.schema_id;
+                d->has_schema = key.has_schema;
+                d->schema_checked_at = key.schema_checked_at;
+                return arena_textf(arena, "key: %s", key.error).data;
+        }
+        d->extras.key = extra_json(frame.id.data && !key.error ? key.json : context.key, source->limits, arena);
+        return NULL;
+}
+
+static const char *extras_decode(const Source *source, RecordContext context, Arena *arena, DecodedRecord *d)
+{
+        const char *error = source->format->uses_key ? key_decode(source, context, arena, d) : NULL;
+        if (error)
+                return error;
+        d->extras.headers = extras_headers_json(source, context, arena);
+        if (d->extras.key.data || d->extras.headers.data)
+                d->json = extras_add(&d->extras, d->json, source->limits, arena);
         return NULL;
 }
 
@@ -140,6 +210,10 @@ DecodedRecord record_decode(const Source *source, Text value, RecordContext cont
                 return (DecodedRecord){ .json = value, .count = 1, .item = -1 };
         DecodedRecord d = { .json = value, .count = 1, .item = -1 };
         d.error = value_decode(source, value, record_context_schema(context), arena, &d);
+        if (!d.error)
+                d.json = string_document_unwrap(source, d.json, arena);
+        if (!d.error && source->format)
+                d.error = extras_decode(source, context, arena, &d);
         if (!d.error && source->format && source->format->split)
                 d.error = split_begin(source, &d, arena);
         return d;

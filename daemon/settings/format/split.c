@@ -1,5 +1,6 @@
 #include "split.h"
 
+#include "extras.h"
 #include "rules/connect.h"
 
 enum {
@@ -46,7 +47,7 @@ static bool holds_responses(const Source *source, const JsonValue *value)
         const JsonValue *first = json_type(value) == JSON_ARRAY ? json_at(value, 0) : NULL;
         for (size_t i = 0; first && i < source->place_count; i++)
                 for (size_t j = 0; source->places[i].has_scale && j < source->places[i].path_count; j++)
-                        if (path_find(&source->places[i].paths[j], first))
+                        if (path_find(&source->places[i].paths[j], first, NULL))
                                 return true;
         for (JsonWalk member = json_walk(value); member.is_object && json_next(&member);)
                 if (holds_responses(source, member.value))
@@ -63,7 +64,12 @@ const char *split_begin(const Source *source, DecodedRecord *d, Arena *arena)
                 return json_fault_text(fault);
         if (connect_is_deletion(root))
                 return NULL; /* A deletion is passed on whole, and ignored later. */
-        const JsonValue *list = format->split->count > 0 ? path_find(format->split, root) : root;
+        EmbeddedJson embedded = { arena, source->limits };
+        const JsonValue *list = root;
+        if (format->split->count > 0)
+                list = path_find(format->split, root, &embedded);
+        if (embedded_json_open(&embedded, list))
+                list = embedded_json_open(&embedded, list);
         d->unsplit = list ? NULL : root;
         if (json_type(list) != JSON_ARRAY && json_type(list) != JSON_OBJECT)
                 return "no array of responses at the source's split path";
@@ -79,7 +85,8 @@ const char *split_begin(const Source *source, DecodedRecord *d, Arena *arena)
         }
         if (d->items.left > ITEMS_MAX)
                 return arena_textf(arena, "more than %d responses in one record", ITEMS_MAX).data;
-        if ((uint64_t)d->items.left * d->envelope.len > ENVELOPES_BYTES_MAX)
+        if ((uint64_t)d->items.left * (d->envelope.len + d->extras.key.len + d->extras.headers.len) >
+            ENVELOPES_BYTES_MAX)
                 return arena_textf(arena, "copies of " ENVELOPE_KEY " would exceed %d MiB", ENVELOPES_BYTES_MAX >> 20)
                         .data;
         d->count = (int32_t)d->items.left;
@@ -91,10 +98,13 @@ static Text item_write(DecodedRecord *d, const JsonValue *item)
 {
         JsonWriter w = json_writer(&d->response);
         d->response.len = 0;
-        if (d->envelope.data && json_type(item) == JSON_OBJECT) {
+        const bool has_additions = d->envelope.data || d->extras.key.data || d->extras.headers.data;
+        if (has_additions && json_type(item) == JSON_OBJECT) {
                 json_open(&w, '{');
                 children_write(&w, item, NULL);
-                json_members(&w, J_RAW(ENVELOPE_KEY, d->envelope));
+                if (d->envelope.data)
+                        json_members(&w, J_RAW(ENVELOPE_KEY, d->envelope));
+                extras_write(&d->extras, item, &w);
                 json_close(&w, '}');
         } else {
                 value_write(&w, item, NULL);

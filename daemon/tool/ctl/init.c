@@ -325,6 +325,13 @@ static void setup_notes_print(InitRun *x)
                         phone->path.data);
         if (!x->config->sources->place_of[FIELD_ID])
                 fprintf(x->prompt.out, "No response ID was found (--id), so duplicates are not detected.\n");
+        const bool lacks_id = !x->config->sources->place_of[FIELD_ID] ||
+                              !x->config->sources->place_of[FIELD_CUSTOMER] ||
+                              x->config->sources->anonymous == ANONYMOUS_CASE;
+        if (lacks_id && !x->input.has_csv_keys)
+                fprintf(x->prompt.out,
+                        "If an ID is in the record's key or a header, map it in the source's fields, as in\n"
+                        "customer = \"_key\"; id = \"_headers.ce_id\";\n");
         if (!x->config->sources->place_of[FIELD_SUBMITTED])
                 fprintf(x->prompt.out, "No submission time was found (--time), so Kafka's timestamp is used.\n");
         if (!x->config->sources->place_of[FIELD_SUBMITTED] && x->source.detected.other_time)

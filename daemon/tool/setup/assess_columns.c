@@ -254,8 +254,10 @@ static void date_order_scan_record(void *userdata, Text json)
         OrderScan *scan = userdata;
         const JsonValue *root;
         arena_reset(scan->scratch);
+        EmbeddedJson embedded = { scan->scratch, SAMPLE_LIMITS };
         if (json_read_in(scan->scratch, json_unframed(json), &root) == JSON_FAULT_NONE)
-                scan->order |= datetime_order(sample_value_text(scan->scratch, path_find(&scan->path, root)));
+                scan->order |=
+                        datetime_order(sample_value_text(scan->scratch, path_find(&scan->path, root, &embedded)));
 }
 
 static const char *date_order_choose(ResponseFile *file, Text given, AssessColumns *c)

@@ -68,9 +68,9 @@ static bool hash_remember_if_new(Counter *x, NumberSet *seen, uint64_t hash)
         return true;
 }
 
-static Text cell_text(const Counter *x, const Path *path, const Response *r)
+static Text cell_text(const Counter *x, const Path *path, Response *r)
 {
-        return path->count > 0 ? sample_value_text(x->scratch, path_find(path, r->root)) : TEXT("");
+        return path->count > 0 ? sample_value_text(x->scratch, path_find(path, r->root, &r->embedded)) : TEXT("");
 }
 
 /* ---- Groups ---- */
@@ -100,7 +100,7 @@ static GroupCount *group_find_or_add(Arena *arena, GroupList *list, int64_t key)
  * unit. */
 static GroupCount *unit_group_find_or_add(Counter *x, Response *r)
 {
-        const bool is_na = x->unit.count > 0 && sample_is_na(path_find(&x->unit, r->root));
+        const bool is_na = x->unit.count > 0 && sample_is_na(path_find(&x->unit, r->root, &r->embedded));
         const Text name = is_na ? TEXT("NA") : text_cut(cell_text(x, &x->unit, r), UNIT_BYTES_MAX);
         GroupCount *unit =
                 name.len > 0 ? group_find_or_add(x->arena, &x->a.units, (int64_t)mixed_hash(name_key(x->scratch, name)))
@@ -243,7 +243,7 @@ static void response_revenue_add(Counter *x, Response *r, Text customer, Revenue
         else
                 entry.account = mixed_hash(customer.data && !column->is_per_case ? customer
                                                                                  : place_text(&r->place, x->scratch));
-        if (!value_column_parse_cell(column, path_find(&x->value, r->root), x->scratch, &amount))
+        if (!value_column_parse_cell(column, path_find(&x->value, r->root, &r->embedded), x->scratch, &amount))
                 x->a.revenue.unreadable += cell_text(x, &x->value, r).len > 0;
         entry.value = amount.value;
         /* The currency column takes precedence, because a "$" in the amount does not say which dollar it is. */
@@ -354,7 +354,7 @@ static bool lookalike_check_and_remember(Counter *x, Response *r, Text customer)
 }
 
 /* Remembers the row. If an earlier row has this ID and customer, counts a duplicate and returns true. */
-static bool duplicate_check_and_tally(Counter *x, const Response *r, Text id, Text customer)
+static bool duplicate_check_and_tally(Counter *x, Response *r, Text id, Text customer)
 {
         const Text key = arena_join(x->scratch, id, TEXT("\n"), customer);
         const Text version = arena_join(x->scratch, key, TEXT("\n"), cell_text(x, &x->time, r), TEXT("\n"),

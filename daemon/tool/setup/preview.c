@@ -79,7 +79,7 @@ static void field_mapping_put(Buffer *b, Response *r)
                         continue;
                 const Value *value = response_value(r, field);
                 const Path *path = place->paths, *end = place->paths + place->path_count;
-                while (path + 1 < end && !path_find(path, r->root))
+                while (path + 1 < end && !path_find(path, r->root, &r->embedded))
                         path++;
                 Text shown = value->type == VALUE_UNKNOWN  ? arena_textf(arena, "(%s)", value_why_text(value->why))
                              : value->type == VALUE_NUMBER ? number_written(value->number, arena)
@@ -103,11 +103,12 @@ static bool source_maps_leaf(const Previewer *x, const SampleLeaf *leaf)
         size_t row = 0;
         while (leaf->values[row].len == 0)
                 row++;
-        const JsonValue *root = x->sample->responses[row], *value = path_find(&path, root);
+        EmbeddedJson embedded = { x->sample->arena, SAMPLE_LIMITS };
+        const JsonValue *root = x->sample->responses[row], *value = path_find(&path, root, &embedded);
         for (FieldId field = 0; field < x->config->fields.count; field++) {
                 const FieldPlace *place = x->config->sources->place_of[field];
                 for (size_t i = 0; place && i < place->path_count; i++) {
-                        const JsonValue *read = path_find(&place->paths[i], root);
+                        const JsonValue *read = path_find(&place->paths[i], root, &embedded);
                         if (read && (read == value || read == json_at(value, 0)))
                                 return true;
                 }

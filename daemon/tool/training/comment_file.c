@@ -66,9 +66,10 @@ static void row_read(void *userdata, Text json)
                 return;
         arena_reset(r->scratch);
         r->unreadable += json_read_in(r->scratch, json_unframed(json), &root) != JSON_FAULT_NONE;
+        EmbeddedJson embedded = { r->scratch, SAMPLE_LIMITS };
         CommentRow row = { .is_shifted = json_is_true(json_get(root, TEXT(SURVEY_SHIFTED_KEY))) };
         for (size_t i = 0; i < COMMENT_COLUMN_MAX; i++) {
-                const JsonValue *value = r->paths[i].count > 0 ? path_find(&r->paths[i], root) : NULL;
+                const JsonValue *value = r->paths[i].count > 0 ? path_find(&r->paths[i], root, &embedded) : NULL;
                 const bool is_label = i == COMMENT_LABEL && json_type(value) == JSON_TEXT;
                 row.cells[i] = is_label ? json_text(value) : sample_value_text(r->scratch, value);
         }

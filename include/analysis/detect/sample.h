@@ -39,6 +39,8 @@ typedef struct LeafList {
         size_t count, capacity;
 } LeafList;
 
+#define SAMPLE_LIMITS ((JsonLimits){ SAMPLE_RECORD_BYTES_MAX, 64 })
+
 typedef struct ResponseSample {
         Arena *arena;
         const JsonValue *responses[SAMPLE_RESPONSES_MAX];

@@ -7,6 +7,7 @@
 #include "base/instant.h"
 #include "base/json.h"
 #include "model/model.h"
+#include "rules/embedded_json.h"
 #include "rules/retention.h"
 #include "values/calendar.h"
 
@@ -120,21 +121,26 @@ enum {
         PATH_INDEX_MAX = 65535
 };
 
+/* A path that begins with one of these reads the Kafka record's key, or a header: "_headers.ce_id". */
+#define RECORD_KEY "_key"
+#define HEADERS_KEY "_headers"
+
 /* 0, or -EINVAL with *reterr filled. The path is built in the arena. */
 int path_parse(Arena *arena, Text text, Path *ret, TextFault *reterr) MUST_CHECK;
 /* The same, but a start that looks like JSONPath or a JSON pointer is part of the first key. */
 int path_parse_literally(Arena *arena, Text text, Path *ret, TextFault *reterr) MUST_CHECK;
-const JsonValue *path_find(const Path *path, const JsonValue *root); /* NULL: not there */
+/* Returns NULL if it is not there. Unless `embedded` is NULL, the path continues into strings that hold JSON. */
+const JsonValue *path_find(const Path *path, const JsonValue *root, EmbeddedJson *embedded);
 
 /* The same from what the path's first part, which is always a key, has found. */
-const JsonValue *path_find_below(const Path *path, const JsonValue *branch);
+const JsonValue *path_find_below(const Path *path, const JsonValue *branch, EmbeddedJson *embedded);
 
 /* The member of an array's item that a SEGMENT_SEARCH compares; NULL if the item has none. */
 const JsonValue *segment_member(const Segment *segment, const JsonValue *item);
 
 /* Where a path leads nowhere: the keys at the point up to which it is right, as paths: "customer.id_, customer.name".
  * Some of them, cut and made safe for one line; "" if there is none. */
-Text path_near(const Path *path, const JsonValue *root, Arena *arena);
+Text path_near(const Path *path, const JsonValue *root, EmbeddedJson *embedded, Arena *arena);
 
 /* The quoted text that begins at *at with ' or ", where a doubled quote stands for itself: 'it''s'. Moves *at behind
  * it. False: it has no end. Paths and rules quote alike. */
@@ -199,6 +205,7 @@ typedef struct Source {
         TimestampFormat timestamp_format;
         Text timestamp_pattern;
         const Zone *zone; /* of times without one; UTC unless said */
+        bool counts_local_time; /* An epoch count in `submitted` is of the wall clock in that zone. */
         StartAt start;
         WallTime start_time;
         const struct Expr *ignore;   /* previews and tests; NULL: none */

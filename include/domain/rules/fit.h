@@ -29,6 +29,7 @@ enum {
         MISFIT_SHARE,
         MISFIT_SCORE,     /* some values that rules or routes need are unreadable */
         MISFIT_DECIMALS,  /* some numbers are ambiguous: see value_is_ambiguous() */
+        MISFIT_ZONE,      /* submitted times differ from Kafka's by the same number of hours */
         MISFIT_TERRITORY, /* some territories are not in the roster */
         MISFIT_OWNER,     /* likewise owners that a field names */
 };
@@ -81,6 +82,8 @@ typedef struct Fit {
         uint32_t id_next;
         Share before, now;
         FitSporadic scores, decimals, territories, owners;
+        int lag_half_hours; /* by which the last submitted times were earlier than their records' ... */
+        uint32_t lag_run;   /* ... and how many in a row */
         FitUnreadable unreadable[UNREADABLE_FIELDS_MAX];
         uint64_t unreadable_fields; /* also those that have no place above */
         Misfit misfits[MISFITS_MAX];

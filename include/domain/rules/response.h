@@ -120,6 +120,7 @@ typedef struct Response {
         const JsonValue *root; /* NULL once kept */
         Text branch_key;       /* the last path's first part, and what it found: answers keep their scores together */
         const JsonValue *branch;
+        EmbeddedJson embedded;
         const Folded *folded; /* the cache of response_recall() */
         uint64_t read;        /* bit n: values[n] has been read; the others hold nothing */
         bool has_doubt;       /* one of those is unreadable */
@@ -137,6 +138,9 @@ Text response_customer(const Source *source, const FieldTable *fields, const Jso
 
 /* Reads when it was submitted: of no use for a satisfied answer. Not once it is kept. */
 void response_date(Response *r);
+/* Finds by how much the record's time is later than the submitted time. Returns false unless both are known, and the
+ * latter names no zone. Not once it is kept. */
+bool response_time_lag(Response *r, Span *ret);
 Place response_date_place(Response *r); /* likewise, and its place gets that time: of a record that has none of its own */
 
 /* When an edit was made: at its `submitted` time, if that is later than the earlier version's. Otherwise at the record's

@@ -469,6 +469,12 @@
           "classified.", \
           "If the survey has changed, check with closedloopctl map test SOURCE FILE, correct the field and reload. " \
           "If the field reappears, it is treated as optional from then on.") \
+        X(TIME_SHIFTED, NOTICE, "dd13b3804f7b4598bd1386e0bfd56c59", \
+          "submitted times seem to be in another time zone", \
+          "They differ from Kafka's timestamps by a constant number of hours, so deadlines may be wrong by as much. A " \
+          "connector sends a column without a zone as if its time were UTC.", \
+          "Set the source's time_zone to that of the producer. If the times are numbers, also set submitted = " \
+          "{ at = \"PATH\"; local = true; }. Then reload.") \
         X(NUMBER_AMBIGUOUS, NOTICE, "f8039fc7caea43fbaba05797e841225f", \
           "a field has ambiguous numbers", \
           "The producer sends numbers as text, with a point before three digits. Rules, alerts and reports take it for " \

@@ -80,6 +80,7 @@
         X(HOLIDAYS_END,         "holiday_calendar_ends",    HINT,    NONE,  ABSENT,    OTHER,    SHARED) \
         X(SHARE_CHANGED,        "flagged_share_changed",    HINT,    NONE,  ABSENT,    OTHER,    INSTANCE) \
         X(FIELD_ABSENT,         "field_absent",             HINT,    NONE,  ABSENT,    OTHER,    INSTANCE) \
+        X(TIME_SHIFTED,         "time_shifted",             HINT,    NONE,  RECOVERED, OTHER,    INSTANCE) \
         X(NUMBER_AMBIGUOUS,     "number_ambiguous",         HINT,    NONE,  RECOVERED, OTHER,    INSTANCE) \
         X(WEBHOOK_STRAYS,       "survey_webhook_strays",    HINT,    NONE,  ABSENT,    OTHER,    INSTANCE) \
         X(AUDIT_MENTION,        "customers_not_called",     HINT,    NONE,  RECOVERED, OTHER,    SHARED) \

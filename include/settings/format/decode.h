@@ -2,7 +2,7 @@
  * Owns:    nothing; results are in the caller's arena or point into the record.
  * Errors:  an unreadable record sets DecodedRecord.error. JSON that needs no splitting is passed on unparsed.
  * Called:  from any thread. It does no I/O: registry schemas come from schema_cache.h.
- * Sources: context.c, decode.c, frame.c, split.c. */
+ * Sources: context.c, decode.c, extras.c, frame.c, split.c. */
 #pragma once
 
 #include "format/schema.h"
@@ -47,6 +47,9 @@ typedef struct RecordFormat {
         Framing framing;
         const Path *split; /* The path to an array of responses; an empty path means the record itself. */
         bool uses_envelope;
+        bool uses_key;       /* A path begins with RECORD_KEY. */
+        const Text *headers; /* The names that follow HEADERS_KEY in a path. */
+        size_t header_count;
 } RecordFormat;
 
 /* The record headers that identify a schema. */
@@ -74,6 +77,11 @@ RecordContext record_context_copy(RecordContext context, Arena *arena);
 /* headers_json is what a dead letter stores: a JSON array of pairs with base64 values. */
 RecordContext record_context_of_letter(Text key, Text headers_json, Arena *arena);
 
+/* The values of RECORD_KEY and HEADERS_KEY as JSON. Each is absent unless the source maps it. */
+typedef struct RecordExtras {
+        Text key, headers;
+} RecordExtras;
+
 typedef struct DecodedRecord {
         const char *error; /* Why the record is unreadable, or NULL. It contains no record data. */
         Text json;         /* the whole record; absent for a tombstone */
@@ -82,7 +90,7 @@ typedef struct DecodedRecord {
 
         const JsonValue *unsplit; /* the parsed record, if it lacks the split path */
 
-        Text schema_url; /* Absent if no registry schema is involved. */
+        Text schema_url; /* That of the value, or of a key that could not be decoded. Absent if there is none. */
         Text schema_id;
         bool has_schema;
         WallTime schema_checked_at;
@@ -90,6 +98,7 @@ typedef struct DecodedRecord {
         /* private */
         JsonWalk items;
         Text envelope;
+        RecordExtras extras;
         Buffer response;
 } DecodedRecord;
 
@@ -106,13 +115,17 @@ DecodedRecord record_decode(const Source *source, Text value, RecordContext cont
  * one absent text. */
 bool decoded_next(DecodedRecord *d, Text *ret_json);
 
-/* Returns the URL of the record's registry schema if that has never been looked up, and otherwise an absent text. It
+/* Returns the URL of a registry schema of the record if that has never been looked up, and otherwise an absent text. It
  * does not decode the payload. */
 Text record_missing_schema(const Source *source, Text value, RecordContext context, Arena *arena);
 
 /* If `reason` says that the record is too long or too deep, returns the configured limit, such as "limits.depth is
  * 64". Otherwise the result is absent. */
 Text record_limit_text(const Source *source, const char *reason, Arena *arena);
+
+enum {
+        RECORD_SCHEMAS_MAX = 2 /* One for the value, and one for the key. */
+};
 
 #define SCHEMA_EVER ((WallTime){ 1 })
 

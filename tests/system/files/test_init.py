@@ -312,7 +312,7 @@ def test_init_reports_what_it_could_not_read(env: Env) -> None:
 
 
 def test_init_explains_a_sample_without_usable_fields(env: Env) -> None:
-    for record, cause in ({}, "no fields"), ({"partition": 0, "offset": 512, "payload": json.dumps(responses()[0])}, "JSON inside a string"):
+    for record, cause in ({}, "no fields"), ({"partition": 0, "offset": 512, "payload": json.dumps(responses()[0])}, "without -J"):
         done = init(env.folder / "etc", "--sample", sample(env, record))
         assert done.returncode in (64, 65) and cause in done.stderr, done
 

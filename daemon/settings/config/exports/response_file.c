@@ -354,6 +354,8 @@ static void encoding_sniff(Pass *p, Text start)
 static Layout layout_detect(const Pass *p, Text text)
 {
         Text start = text_trim(text);
+        if (text_starts(start, TEXT("\"{\\\""))) /* Each record is a string that holds a JSON document. */
+                return LAYOUT_JSON;
         if (survey_is_csv(text))
                 return LAYOUT_CSV;
         if (text_scan(&start, "["))

@@ -42,13 +42,26 @@ static const Path *split_read(Loader *l, const Setting *split)
         return path;
 }
 
-static bool source_uses_envelope(const Source *source)
+/* Finds the parts of a record, beside its responses, that the source's paths read. */
+static void record_parts_find(Loader *l, const Source *source, RecordFormat *format)
 {
-        for (const FieldPlace *place = source->places; place < source->places + source->place_count; place++)
-                for (size_t i = 0; i < place->path_count; i++)
-                        if (text_is(place->paths[i].segments[0].key, ENVELOPE_KEY))
-                                return true;
-        return false;
+        Text *headers = NULL;
+        size_t capacity = 0;
+        for (const FieldPlace *place = source->places; place < source->places + source->place_count; place++) {
+                for (const Path *path = place->paths; path < place->paths + place->path_count; path++) {
+                        const Text first = path->segments[0].key;
+                        format->uses_envelope |= text_is(first, ENVELOPE_KEY);
+                        format->uses_key |= text_is(first, RECORD_KEY);
+
+                        const bool names_header =
+                                text_is(first, HEADERS_KEY) && path->count > 1 && path->segments[1].kind == SEGMENT_KEY;
+                        if (!names_header || text_is_among(path->segments[1].key, headers, format->header_count))
+                                continue;
+                        headers = arena_grow(l->arena, headers, format->header_count, &capacity, sizeof(Text));
+                        headers[format->header_count++] = path->segments[1].key;
+                }
+        }
+        format->headers = headers;
 }
 
 /* Warns if `split` is probably missing: the paths of the ID and of a score both lead into an array's first item, as
@@ -90,15 +103,15 @@ void load_source_format(Loader *l, const Setting *group, Source *source)
                 .schema = schema_read(l, group),
                 .message_type = setting_text(group, "message_type"),
                 .framing = framing_parse(framing),
-                .uses_envelope = source_uses_envelope(source),
         };
+        record_parts_find(l, source, format);
         if (message && format->schema && !schema_has_message(format->schema, message->text))
                 setting_error(l, message, "schema_file has no Protobuf message %s", quoted(l, message->text));
         if (split)
                 format->split = split_read(l, split);
         else
                 unsplit_array_check(l, group, source);
-        if (registry || format->schema || split)
+        if (registry || format->schema || split || format->uses_key || format->header_count > 0)
                 source->format = format;
 }
 

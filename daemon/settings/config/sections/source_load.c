@@ -387,6 +387,21 @@ static Retention retention_read(Loader *l, const Setting *group)
         return r;
 }
 
+static void local_time_read(Loader *l, const Setting *group, Source *source)
+{
+        const Setting *fields = setting_get(group, "fields"), *zone = setting_get(group, "time_zone");
+        for (const Setting *field = fields ? fields->first : NULL; field; field = field->next) {
+                if (!setting_flag(field, "local"))
+                        continue;
+                if (!text_is(field->name, "submitted"))
+                        setting_error(l, field, "field %s: local is only for submitted", quoted(l, field->name));
+                else if (!zone || zone->is_default)
+                        setting_error(l, field, "field %s: local needs the source's time_zone", quoted(l, field->name));
+                else
+                        source->counts_local_time = true;
+        }
+}
+
 static void source_read(Loader *l, const Setting *group, Source *ret)
 {
         const Setting *limits = setting_get(group, "limits"), *zone = setting_get(group, "time_zone");
@@ -416,6 +431,7 @@ static void source_read(Loader *l, const Setting *group, Source *ret)
         ret->is_confidential = anonymous && !anonymous->is_default && ret->anonymous == ANONYMOUS_COUNT &&
                                !ret->place_of[FIELD_CUSTOMER];
         timestamp_format_read(l, group, ret);
+        local_time_read(l, group, ret);
         start_read(l, group, ret);
         growth_read(l, group, ret);
         load_source_format(l, group, ret);

@@ -1,0 +1,91 @@
+#include "extras.h"
+
+#include "cursor.h"
+
+static bool is_plain_text(Text bytes)
+{
+        return text_is_utf8(bytes) && !text_has_control(text_trim(bytes));
+}
+
+/* A bare number stays a string, which keeps its leading zeros. */
+static bool is_json_document(Text bytes, JsonLimits limits, Arena *arena)
+{
+        const Text trimmed = text_trim(bytes);
+        const JsonValue *root;
+        if (!text_starts(trimmed, TEXT("{")) && !text_starts(trimmed, TEXT("[")) && !text_starts(trimmed, TEXT("\"")))
+                return false;
+        return json_read(arena, trimmed, limits, &root) == JSON_FAULT_NONE;
+}
+
+static Text hexadecimal_text(Text bytes, Arena *arena)
+{
+        Buffer b = buffer_in(arena);
+        for (size_t i = 0; i < bytes.len; i++)
+                buffer_putf(&b, "%02x", (unsigned char)bytes.data[i]);
+        return buffer_text(&b);
+}
+
+Text extra_json(Text bytes, JsonLimits limits, Arena *arena)
+{
+        if (bytes.len == 0)
+                return TEXT("null");
+        if (is_json_document(json_unframed(bytes), limits, arena))
+                return text_trim(json_unframed(bytes));
+
+        Buffer b = buffer_in(arena);
+        JsonWriter w = json_writer(&b);
+        if (is_plain_text(bytes))
+                json_put_text(&w, bytes);
+        else if (bytes.len == sizeof(int32_t))
+                json_put_integer(&w, (int32_t)cursor_big_endian(&(ByteCursor){ bytes }, bytes.len));
+        else if (bytes.len == sizeof(int64_t))
+                json_put_integer(&w, (int64_t)cursor_big_endian(&(ByteCursor){ bytes }, bytes.len));
+        else
+                json_put_text(&w, hexadecimal_text(bytes, arena));
+        return buffer_text(&b);
+}
+
+Text extras_headers_json(const Source *source, RecordContext context, Arena *arena)
+{
+        const RecordFormat *format = source->format;
+        if (format->header_count == 0)
+                return TEXT_NONE;
+
+        Buffer b = buffer_in(arena);
+        JsonWriter w = json_writer(&b);
+        json_open(&w, '{');
+        for (size_t i = 0; i < format->header_count; i++) {
+                const Text value = record_context_header(context, format->headers[i]);
+                if (!value.data)
+                        continue;
+                const Text json = extra_json(value, source->limits, arena);
+                json_key_text(&w, format->headers[i]);
+                json_put_raw(&w, json);
+        }
+        json_close(&w, '}');
+        return buffer_text(&b);
+}
+
+/* ArangoDB's documents have a member "_key", which older mappings read. It also lets a sample file give a key. */
+void extras_write(const RecordExtras *extras, const JsonValue *object, JsonWriter *w)
+{
+        if (extras->key.data && !json_get(object, TEXT(RECORD_KEY)))
+                json_members(w, J_RAW(RECORD_KEY, extras->key));
+        if (extras->headers.data && !json_get(object, TEXT(HEADERS_KEY)))
+                json_members(w, J_RAW(HEADERS_KEY, extras->headers));
+}
+
+Text extras_add(const RecordExtras *extras, Text json, JsonLimits limits, Arena *arena)
+{
+        const Text whole = text_trim(json_unframed(json));
+        const JsonValue *root;
+        if (json_read(arena, whole, limits, &root) != JSON_FAULT_NONE || json_type(root) != JSON_OBJECT)
+                return json;
+
+        Buffer b = buffer_in(arena);
+        buffer_put(&b, (Text){ whole.data, whole.len - strlen("}") });
+        JsonWriter w = { .buffer = &b, .needs_comma = json_count(root) > 0 };
+        extras_write(extras, root, &w);
+        json_close(&w, '}');
+        return buffer_text(&b);
+}
