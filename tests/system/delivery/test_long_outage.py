@@ -183,6 +183,7 @@ def test_an_outage_of_customer_mail_ends_with_that_of_staff_mail(env: Env):
     daemon.ctl("escalate", 1, "--by", "ana", "--note", "Please help")
     eventually(lambda: company.mails("joe", "Can you help"), "mail to staff arrives", 120)
     eventually(lambda: "could not connect" not in problems(), "the outage is over for customers too")
+    eventually(lambda: company.mails("joe", "closed, not verified"), "the operator is not told that mail to customers works")
 
 
 def test_a_slow_receiver_gets_one_repeat_and_then_enough_time(env: Env):

@@ -234,11 +234,13 @@ static int customer_outage_is_disproved(Txn *tx, const ProblemRow *row, const Ch
 }
 
 /* Ends the problem and notifies the operators. It is reported as closed, not resolved, if the success proves too
- * little: a sync channel still has failed cases, which notifications_given_up goes on reporting, or a gateway has
- * accepted one customer's message but may still reject another country. */
+ * little: a sync channel still has failed cases, which notifications_given_up goes on reporting, a gateway has
+ * accepted one customer's message but may still reject another country, or only staff have been reached. */
 static int recovery_report(Txn *tx, const Channel *channel, const ProblemRow *row)
 {
         Delivery *failed;
+        if (text_is(row->kind, "channel") && !text_equal(row->subject, channel->name))
+                return problem_close(tx, row, "the server accepts messages to staff, and none to a customer is due");
         if (channel == tx->config->customers.channel &&
             problem_type_named(row->name)->notice == NOTICE_DELIVERY_REFUSED)
                 return problem_close(tx, row,
