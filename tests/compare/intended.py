@@ -554,6 +554,12 @@ def reminder_counts_as_alert(difference):
     return has_failure and cases and difference.record.get("case", 0) in (0, *cases)
 
 
+@intended(diverges=True)
+def customer_outage_ends_with_that_of_staff(difference):
+    """The problem of the customers' channel is closed when its server accepts a message to staff, and nothing is due on it."""
+    return "none to a customer is due" in json.dumps(difference.new)
+
+
 @intended()
 def summary_says_that_the_alert_was_late(difference):
     """A summary line says if a failing channel left the owner less than least_notice."""
@@ -564,3 +570,54 @@ def summary_says_that_the_alert_was_late(difference):
 def limit_counts_only_commitments(difference):
     """A case holds 32 commitments, also beside other follow-ups."""
     return sum(bool(re.match(r"\S+ (promises|refers)\b", line)) for line in difference.history) >= 32
+
+
+# ---- Counting and history
+
+MODE_TOO_OLD = 2
+
+
+@intended()
+def tables_of_schema_37(difference):
+    """A new table holds the hashes of counted responses, and a new column marks history."""
+    is_new_table = not difference.old and difference.new.get("table") == "counted_ids"
+    return is_new_table or (difference.path == "columns.is_history" and difference.before == ABSENT)
+
+
+def has_too_old_case(difference):
+    return any(MODE_TOO_OLD in (row["mode"], row["first_mode"]) for row in rows_of(difference, "cases"))
+
+
+@intended()
+def too_old_case_is_not_overdue(difference):
+    """A too-old case is neither waiting nor overdue."""
+    is_less = isinstance(difference.before, int) and isinstance(difference.after, int) and difference.after < difference.before
+    return is_less and re.search(r"\.(overdue|waiting|is_late)$", difference.path) and has_too_old_case(difference)
+
+
+@intended()
+def history_has_no_deadline(difference):
+    """Reports do not measure a response from before its source's first start against a deadline."""
+    figures = r"\.(delayed|in_time|wait|working_wait|resolution|course|definitions\.\d+\.figure)\b"
+    is_figure = difference.record["record"] == "reply" and re.search(figures, difference.path)
+    return is_figure and any(row["is_history"] for row in rows_of(difference, "cases"))
+
+
+def repeats_an_id(difference):
+    found = (re.match(r'answer (\S+)|\d+\trecord\t.*"id": "([^"]*)"', line) for line in difference.history)
+    ids = [match[1] or match[2] for match in found if match]
+    return len(set(ids)) < len(ids)
+
+
+@intended(diverges=True)
+def repeat_counts_once(difference):
+    """A repeated response does not count again in the tallies of signals, nor in the scores after a restart."""
+    return (difference.old or {}).get("table") in ("tally", "score") and repeats_an_id(difference)
+
+
+@intended(diverges=True)
+def address_from_the_customer_id(difference):
+    """A customer ID that is an address replaces a missing `email`."""
+    responses = responses_of(difference)
+    return any("@" in str(each.get("customer")) and "@" not in str(each.get("email")) for each in responses) and (
+        difference.record["record"] == "explanation" or "@" in str(difference.after))
