@@ -657,7 +657,7 @@ static const char STATUS[] =
         "{*backup}{~13}backup       {?last_at}last verified at {last_at}, \"{file}\"{;}{?restore}none since the restore{;}NONE YET{/}; run closedloopctl backup{/}"
         "{?under_way}; a backup is running ({percent}% done){/}{/}\n{/}"
         "{*clock}{?in_doubt}{~13}clock        see above; {cases_held:+case} with reminders or escalations on hold{/}\n{/}{/}"
-        "{*cases}{~13}cases        {open} waiting for a call ({overdue} overdue), {contacted} contacted, {closed} closed{/}\n"
+        "{*cases}{~13}cases        {open} open ({overdue} overdue), {contacted} contacted, {closed} closed{/}\n"
         "{/}"
         "{*webhooks}{~13}webhook      source \"{source}\": {accepted} accepted{?accepted}, the last at {accepted_at}{/}"
         "{?refused}; {refused} REFUSED, the last at {refused_at} ({reason}){/}{/}\n{/}"

@@ -504,7 +504,7 @@ def test_status_says_first_that_all_is_well_and_counts_like_a_person(env: Env):
     topic = env.topic(kafka)
     daemon = env.daemon(env.config(kafka, topic, receivers)).start()
     kafka.produce(topic, unhappy(1))
-    eventually(lambda: "1 response read" in "\n".join(story(daemon)) and "1 waiting for a call" in "\n".join(story(daemon)), "the answer")
+    eventually(lambda: "1 response read" in "\n".join(story(daemon)) and "1 open (0 overdue)" in "\n".join(story(daemon)), "the answer")
     eventually(lambda: "1 partition, 0 responses behind" in "\n".join(story(daemon)), "the partition")
     assert story(daemon)[0].startswith("All is well"), story(daemon)
     assert daemon.ctl("status")["well"] and daemon.ctl("status")["troubles"] == []
