@@ -249,6 +249,7 @@ typedef enum TimeTier {
         TIME_UNNAMED,
         TIME_OF_CHANGE,
         TIME_OF_RECORD,
+        TIME_OF_ROW_CHANGE, /* A table's row may be created with the invitation, and updated with the answer. */
         TIME_OF_RESPONSE,
 } TimeTier;
 
@@ -281,7 +282,9 @@ static TimeTier time_tier(const Detector *d, const SampleLeaf *leaf)
                 return TIME_OF_RESPONSE;
         if (words_are_all(leaf->words, PLAIN) || field_name_rank(FIELD_SUBMITTED, leaf->name) > 0)
                 return TIME_OF_RECORD;
-        return words_have(leaf->words, "update*|modifi*|changed") ? TIME_OF_CHANGE : TIME_UNNAMED;
+        if (!words_have(leaf->words, "update*|modifi*|changed"))
+                return TIME_UNNAMED;
+        return d->sample->is_debezium ? TIME_OF_ROW_CHANGE : TIME_OF_CHANGE;
 }
 
 static int submission_time_rank(const Detector *d, const SampleLeaf *leaf, FieldId field)
@@ -308,6 +311,8 @@ static void submission_time_detect(Detector *d)
         d->found.fields[FIELD_SUBMITTED] = best;
         if (!best || time_tier(d, best) == TIME_OF_RESPONSE)
                 return;
+        if (time_tier(d, best) == TIME_OF_ROW_CHANGE)
+                *doubt = "any change of a row makes its response look new. Prefer a column with the time of the answer";
         if (time_tier(d, best) == TIME_UNNAMED)
                 *doubt = "it contains times, but they may not be submission times";
         /* A plain "created_at" may be when the survey was sent, or when the customer signed up. */

@@ -304,6 +304,8 @@ static void remaining_fields_and_settings_put(Buffer *b, const SourcePlan *plan,
                             plan->question.data ? "each record is one answer" : "previews and tests");
         if (is_generic && id && id->distinct < id->filled)
                 buffer_put_literal(b, "  updates = \"7 days\";    # the sample has several records per response\n");
+        else if (s->is_debezium && is_mapped[FIELD_ID])
+                buffer_put_literal(b, "  updates = \"7 days\";    # a changed row updates its case and the scores\n");
         if (!is_mapped[FIELD_CUSTOMER])
                 buffer_put_literal(
                         b, "  anonymous = \"case\";    # a response without a customer ID opens its own case\n");
