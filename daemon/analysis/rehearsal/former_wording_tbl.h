@@ -798,6 +798,7 @@ static const char *const FORMER_WORDING[] = {
         "* promesse * pour *",
         "* prometido * para *",
         "* promised * by *",
+        "* promises of this case are open already *",
         "* pudieron hablar *",
         "* puede ayudar *",
         "* puede ayudar a * ya está hecho *",
