@@ -48,6 +48,17 @@ bool connect_is_deletion(const JsonValue *record)
         return row_is_deleted(record) || (may_be_envelope(record) && row_is_deleted(json_get(record, TEXT("payload"))));
 }
 
+static bool row_is_snapshot(const JsonValue *row)
+{
+        const JsonValue *flattened = json_get(row, TEXT("__op"));
+        return row_is_debezium(row) && text_is(json_text(flattened ? flattened : json_get(row, TEXT("op"))), "r");
+}
+
+bool connect_is_snapshot(const JsonValue *record)
+{
+        return row_is_snapshot(record) || row_is_snapshot(json_get(record, TEXT("payload")));
+}
+
 static const JsonValue *member_schema(const JsonValue *schema, const Segment *segment)
 {
         if (segment->kind != SEGMENT_KEY)

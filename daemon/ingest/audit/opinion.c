@@ -425,9 +425,23 @@ static bool is_flagged(const AuditItem *item)
         return item->unchecked == AUDIT_MISSING && item->outcome != AUDIT_RULE_CHANGED;
 }
 
+static JsonLimits record_limits(const Audit *a)
+{
+        return (JsonLimits){ MAX_OF(a->source->limits.bytes_max, (size_t)1 << 20), 64 };
+}
+
+/* A connector's snapshot repeats the whole table, so its rows are expected to be old. */
+static bool is_of_snapshot(const Audit *a, const AuditItem *item, Arena *arena)
+{
+        const JsonValue *root;
+        return item->json.data &&
+               json_read(arena, json_unframed(item->json), record_limits(a), &root) == JSON_FAULT_NONE &&
+               connect_is_snapshot(root);
+}
+
 static ScoreReading item_scores_read(const Audit *a, AuditItem *item, uint64_t fields, Arena *arena)
 {
-        const JsonLimits limits = { MAX_OF(a->source->limits.bytes_max, (size_t)1 << 20), 64 };
+        const JsonLimits limits = record_limits(a);
         ScoreReading reading = { 0 };
         Response r;
         const bool needs_opinion = !item->is_exempt && !is_flagged(item) && item->json.data;
@@ -475,6 +489,7 @@ int second_opinion_assess_batch(const Audit *a, Txn *tx, AuditBatch *batch)
                 item->is_dissatisfied = is_flagged(item);
                 if (item->is_dissatisfied) {
                         item->sign = flagged_response_warning_sign(a, item, tx->arena);
+                        item->is_exempt |= item->sign == SIGN_TOO_OLD && is_of_snapshot(a, item, tx->arena);
                         item->kind =
                                 response_group_hash(item->answer.response,
                                                     item->sign == SIGN_MAX || item->sign == SIGN_SHADOW ? routing : 0);

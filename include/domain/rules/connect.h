@@ -17,6 +17,9 @@ bool connect_is_debezium(const JsonValue *record);
 /* Returns whether the record is a delete or truncate event, or a flattened row that is marked as deleted. */
 bool connect_is_deletion(const JsonValue *record);
 
+/* Returns whether the record is an existing row that a snapshot has read, rather than a change. */
+bool connect_is_snapshot(const JsonValue *record);
+
 /* Decodes the value that was found at this path. Returns a number for an encoded decimal, JSON null for the
  * placeholder of an unchanged column, and otherwise the value itself. schema is the record's member "schema"; if it
  * is NULL, path is not used. */

@@ -65,6 +65,35 @@ def test_init_maps_decimals_and_ignores_debeziums_tombstones(env: Env) -> None:
         assert ('tombstones = "ignore"' in (etc / "sources.d" / "survey.conf").read_text()) == (records != [ROW])
 
 
+def test_init_follows_the_changes_of_a_row(env: Env) -> None:
+    times = {"created_at": "2026-03-02T09:00:00Z", "updated_at": "2026-03-02T09:30:00Z"}
+    answered = times | {"answered_at": "2026-03-02T09:20:00Z"}
+    for number, (record, time, follows) in enumerate(((event("c", ROW | times), "after.updated_at", True),
+                                                      (event("c", ROW | answered), "after.answered_at", True), (ROW | times, "created_at", False))):
+        etc = env.folder / f"etc{number}"
+        done = init(etc, "--sample", sample(env, record))
+        source = (etc / "sources.d" / "survey.conf").read_text()
+        assert f'submitted = "{time}"' in source and ('updates = "7 days"' in source) == follows, source
+        assert ("any change of a row" in done.stdout) == (time == "after.updated_at"), done
+
+
+def test_old_rows_of_a_snapshot_raise_no_alarm_and_wait_for_no_call(env: Env) -> None:
+    t = start(env, registry=False, source={"fields": FIELDS | {"submitted": "after.at"}})
+
+    def old_rows_send(op: str, count: int) -> None:
+        expected = t.daemon.ctl("status")["cases"]["open"] + count // 2
+        rows = (ROW | {"id": f"{op}{i}", "customer_id": f"{op}{i}", "nps": (2, 9)[i % 2], "at": "2020-03-02T09:00:00Z"} for i in range(count))
+        t.kafka.produce_raw(t.topic, lines(*(event(op, row) for row in rows)))
+        eventually(lambda: t.daemon.ctl("status")["cases"]["open"] == expected, "the rows are read")
+
+    old_rows_send("r", 80)
+    assert t.daemon.ctl("audit")["sources"][0]["warning"] is None
+    assert "cause no alert" not in output(t.daemon, "status")
+    assert "40 open (0 overdue)" in output(t.daemon, "status")
+    old_rows_send("c", 160)
+    assert "too old to alert" in t.daemon.ctl("audit")["sources"][0]["warning"]
+
+
 def test_a_table_changes_and_the_daemon_follows(env: Env) -> None:
     t = start(env, registry=False, source={"fields": FIELDS, "updates": "7 days"})
     unchanged = ROW | {"nps": 1, "comment": "__debezium_unavailable_value"}
