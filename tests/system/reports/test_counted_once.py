@@ -59,7 +59,8 @@ def test_updates_count_nothing_again_after_a_restart_a_restore_and_a_migration(e
     assert_counted(env.instance("a", conninfo, site.kafka, site.topic, site.receivers).start(), made)
 
 
-def test_mirrored_responses_count_once_after_a_move_to_another_cluster(env: Env) -> None:
+@pytest.mark.parametrize("rereads", [False, True])
+def test_mirrored_responses_count_once_after_a_move_to_another_cluster(env: Env, rereads: bool) -> None:
     site = Site(env).start()
     made = responses("a", 41, every=4)
     site.produce(made[:40])
@@ -73,8 +74,8 @@ def test_mirrored_responses_count_once_after_a_move_to_another_cluster(env: Env)
     site.daemon.start(is_ready=False)
     eventually(lambda: "other-cluster" in site.run("--json", "status")[1], "reading stops")
     site.daemon.ctl("cluster", "accept")
-    eventually(lambda: "recreated" in site.daemon.log.read_text() or total(site.daemon)["responses"] > 40, "the new cluster is checked")
-    site.daemon.ctl("partition", site.topic, 0, "--from", "beginning")
+    if rereads:
+        site.daemon.ctl("partition", site.topic, 0, "--from", "beginning")
     made.append(response("last", 9))
     site.produce(made[-1:])
     assert_counted(site.daemon, made)
