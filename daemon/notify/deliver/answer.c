@@ -457,11 +457,12 @@ static const char *mail_words(Text line, Text *ret_code)
         return class < COUNT_OF(CLASSES) ? CLASSES[class] : "";
 }
 
-/* A refusal such as "relay access denied" comes from the server's settings, and ends when they are corrected. For mail
- * to customers, outbox/customer_health.h reports it. */
+/* A refusal such as "relay access denied" comes from the server's settings, and ends when they are corrected. Only a
+ * reply to RCPT counts, because elsewhere the sender is also blamed for what is not understood. For mail to customers,
+ * outbox/customer_health.h reports it. */
 static bool refuses_sender_for_staff(const Reply *a, const Channel *channel, const Fate *result)
 {
-        return blame_is_ours(result->blame) && !a->is_of_content && !channel->original;
+        return blame_is_ours(result->blame) && a->is_of_recipient && !channel->original;
 }
 
 static Text mail_judge(const Reply *a, const Channel *channel, Arena *arena, Fate *result)
