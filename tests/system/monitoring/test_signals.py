@@ -86,8 +86,9 @@ def test_what_the_topic_holds_is_counted_once_and_shows_a_shift_and_a_silence(en
     for ago in range(40, 0, -1):
         scores = {"UKI": [1 if i < (36 if ago == 1 else 8 + ago * 5 % 9) else 9 for i in range(100 + ago % 4 * 10)],
                   "EMEA-N": [9] * (ago > 5)} | {f"T{number}": [9] for number in range(150)}     # more counts than one turn takes
-        records += [raw_line(json.dumps({"response_id": "r", "account": {"territory": territory}, "answers": {"nps": nps}}).encode(),
-                             at_ms=int(time.time() - ago * 86400) * 1000) for territory, each in scores.items() for nps in each]
+        made = [{"response_id": f"{ago}-{territory}-{i}", "account": {"territory": territory}, "answers": {"nps": nps}}
+                for territory, each in scores.items() for i, nps in enumerate(each)]
+        records += [raw_line(json.dumps(record).encode(), at_ms=int(time.time() - ago * 86400) * 1000) for record in made]
     env.kafka().produce_raw(topic, records)
     noon = f"Etc/GMT{time.gmtime().tm_hour - 12:+d}"     # no day ends during the test
     daemon, receivers = started(env, {"signals": {"tell": ["ines"]}, "time_zone": noon}, {

@@ -143,7 +143,7 @@ def test_operators_hear_once_of_single_records_and_the_daemon_stays_healthy(env:
 
 def test_records_that_are_no_json_objects(env: Env):
     site = Survey(env).start()
-    site.send([json.dumps(each) if i % 8 == 0 else each for i, each in enumerate(batch("a"))])
+    site.send([f"response {i}" if i % 8 == 0 else each for i, each in enumerate(batch("a"))])
     site.reported("15 of 120 records are unreadable", "not a JSON object")
 
 
