@@ -561,6 +561,13 @@ def customer_outage_ends_with_that_of_staff(difference):
 
 
 @intended()
+def staff_success_resets_customer_failures(difference):
+    """A message to staff that is accepted resets the count of temporary failures on the customers' copy of that channel."""
+    is_state = difference.record.get("table") in ("channel_state", "news") and "mail:customers" in json.dumps([difference.old, difference.new])
+    return is_state and "deliveries to mail:customers fail temporarily" in difference.history
+
+
+@intended()
 def summary_says_that_the_alert_was_late(difference):
     """A summary line says if a failing channel left the owner less than least_notice."""
     return is_text_of(difference, "list") and re.search("the alert did not arrive|kam nicht rechtzeitig|no llegó a tiempo", difference.new["body"])
