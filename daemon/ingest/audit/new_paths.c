@@ -156,7 +156,8 @@ static void item_paths_collect(PathWalk *w, const AuditItem *item)
             json_read(w->scratch, json_unframed(item->json), w->audit->source->limits, &root) != JSON_FAULT_NONE)
                 return;
         w->unclassified = is_suspect ? &item->place : NULL;
-        w->embedded = &(EmbeddedJson){ w->scratch, w->audit->source->limits };
+        w->embedded = arena_new_of(w->scratch, EmbeddedJson);
+        *w->embedded = (EmbeddedJson){ w->scratch, w->audit->source->limits };
         w->is_scored = has_score(w->audit->source, root, w->embedded);
         value_paths_collect(w, root, 0);
 }
