@@ -496,7 +496,7 @@ def summary_drops_obsolete_line(difference):
 # ---- Outages
 
 OBSTACLES_OF_OUTAGE = (4, 5, 6)
-MESSAGE_ALERT, MESSAGE_REOPENED, DELIVERY_ACCEPTED = 0, 7, 1
+MESSAGE_ALERT, MESSAGE_REOPENED, DELIVERY_ACCEPTED, DELIVERY_GIVEN_UP = 0, 7, 1, 2
 
 
 def has_temporary_failure(difference):
@@ -531,7 +531,9 @@ def digest_says_if_it_is_incomplete(difference):
 @intended(diverges=True)
 def outage_delays_messages(difference):
     """Messages that an outage has failed are sent again, and steps that are caught in it wait for the owner's alert."""
-    return has_temporary_failure(difference) and any(row["obstacle"] in OBSTACLES_OF_OUTAGE for row in rows_of(difference, "delivery"))
+    rows = rows_of(difference, "delivery") if has_temporary_failure(difference) else []
+    has_waited_to_the_end = any(row["state"] == DELIVERY_GIVEN_UP and row["attempts"] == 0 and row["rung"] > 0 for row in rows)
+    return has_waited_to_the_end or any(row["obstacle"] in OBSTACLES_OF_OUTAGE for row in rows)
 
 
 @intended(diverges=True)
@@ -581,7 +583,7 @@ def limit_counts_only_commitments(difference):
 
 # ---- Counting and history
 
-MODE_TOO_OLD = 2
+MODE_TOO_OLD, EVENT_REOPEN = 2, 8
 
 
 @intended()
@@ -592,20 +594,20 @@ def tables_of_schema_37(difference):
 
 
 def has_too_old_case(difference):
-    return any(MODE_TOO_OLD in (row["mode"], row["first_mode"]) for row in rows_of(difference, "cases"))
+    return any(row["is_history"] or MODE_TOO_OLD in (row["mode"], row["first_mode"]) for row in rows_of(difference, "cases"))
 
 
 @intended()
 def too_old_case_is_not_overdue(difference):
     """A too-old case is neither waiting nor overdue."""
     is_less = isinstance(difference.before, int) and isinstance(difference.after, int) and difference.after < difference.before
-    return is_less and re.search(r"\.(overdue|waiting|is_late)$", difference.path) and has_too_old_case(difference)
+    return is_less and re.search(r"\.(overdue|is_overdue|waiting|is_late)$", difference.path) and has_too_old_case(difference)
 
 
 @intended()
 def history_has_no_deadline(difference):
     """Reports do not measure a response from before its source's first start against a deadline."""
-    figures = r"\.(delayed|in_time|wait|working_wait|resolution|course|definitions\.\d+\.figure)\b"
+    figures = r"\.(delayed|story|in_time|wait|working_wait|resolution|course|definitions\.\d+\.figure)\b"
     is_figure = difference.record["record"] == "reply" and re.search(figures, difference.path)
     return is_figure and any(row["is_history"] for row in rows_of(difference, "cases"))
 
@@ -613,13 +615,21 @@ def history_has_no_deadline(difference):
 def repeats_an_id(difference):
     found = (re.match(r'answer (\S+)|\d+\trecord\t.*"id": "([^"]*)"', line) for line in difference.history)
     ids = [match[1] or match[2] for match in found if match]
-    return len(set(ids)) < len(ids)
+    return len(set(ids)) < len(ids) or any(line.startswith("kafka repeats ") for line in difference.history)
 
 
 @intended(diverges=True)
 def repeat_counts_once(difference):
     """A repeated response does not count again in the tallies of signals, nor in the scores after a restart."""
     return (difference.old or {}).get("table") in ("tally", "score") and repeats_an_id(difference)
+
+
+@intended(diverges=True)
+def withdrawn_case_resumes_its_deadline(difference):
+    """A withdrawn case that an edit reopens before its deadline keeps that deadline, on which the life of its links depends."""
+    events = [row for row in rows_of(difference, "case_event") if row["kind"] == EVENT_REOPEN and '"by":"survey"' in row["detail"]]
+    resumed = {row["case_number"] for row in events if json.loads(row["detail"]).get("submitted", row["at"]) < row["at"]}
+    return repeats_an_id(difference) and difference.record.get("case") in resumed
 
 
 @intended(diverges=True)
