@@ -605,6 +605,16 @@ def too_old_case_is_not_overdue(difference):
 
 
 @intended()
+def too_old_case_is_listed_later(difference):
+    """Among an account's cases, a too-old one follows those that wait for a call."""
+    if not difference.path.startswith("data.account_cases."):
+        return False
+    before, after = ([case["number"] for case in record["data"]["account_cases"]] for record in (difference.old, difference.new))
+    too_old = {row["number"] for row in rows_of(difference, "cases") if row["mode"] == MODE_TOO_OLD}
+    return before != after and sorted(before) == sorted(after) and [n for n in before if n not in too_old] == [n for n in after if n not in too_old]
+
+
+@intended()
 def history_has_no_deadline(difference):
     """Reports do not measure a response from before its source's first start against a deadline."""
     figures = r"\.(delayed|story|in_time|wait|working_wait|resolution|course|definitions\.\d+\.figure)\b"
