@@ -128,9 +128,9 @@ function quoted(words) {
   return words;
 }
 
-// Without a block, it ends where it seems to end.
+// Without a block, it is one line in quotation marks.
 function excerpt(words) {
-  claim(/^\u201c[^\u201c\u201d\n]*\u201d$/.test(words), "not an excerpt: " + words);
+  claim(/^\u201c[^\n]*\u201d$/.test(words), "not an excerpt: " + words);
   return words;
 }
 
@@ -162,7 +162,7 @@ const without_ours = (source) => source.replace(OURS, "");
 const ours = (source) => (OURS.exec(source) || [""])[0].trim();
 
 const unescaped = (shown) => shown.replace(/&lt;/g, "<").replace(/&gt;/g, ">").replace(/&quot;/g, '"')
-  .replace(/&#39;/g, "'").replace(/&amp;/g, "&");
+  .replace(/&#39;/g, "'").replace(/&#58;/g, ":").replace(/&#61;/g, "=").replace(/&amp;/g, "&");
 
 function markdown(source) { // as Mattermost, whose parser is a fork of this one; HTML is shown there as it is
   claim(!/[<>]/.test(source.replace(/^> /gm, "")), "an angle bracket in Mattermost's text");
@@ -205,7 +205,12 @@ function inert(source) {
   claim(!/[*~`[\]<>\\|{]|(^|[^A-Za-z0-9])_|_([^A-Za-z0-9]|$)|&#?\w+;|^([-+#]+|\d+[.)]) /.test(source), "markup that cannot be escaped: " + source);
   return source;
 }
-const slack_inert = (source) => inert(source.replace(/&amp;/g, "&")) && source;
+const slack_inert = (source) => inert(source.replace(/&amp;/g, "&").replace(/[[\]{\\]/g, "(")) && source;
+// A title may keep the signs that form no markup in it.
+function title(source) {
+  claim(!/\*.*\*|`.*`|\|\||\][(:]|^\* /.test(source), "markup in a title: " + source);
+  return inert(source.replace(/[*`|[\]{]/g, "(")) && source;
+}
 const slack_field = (f) => (f.type === "plain_text" ? f.text
   : slack_inert(f.text.replace(new RegExp(`\\n<(?:${FACT_URL})\\|(.*)>$`), "\n$1"))).replace("\n", ": ");
 
@@ -252,7 +257,7 @@ const see = {
       return quoted(items(block).map((item) => (item.spacing === cards.Spacing.None ? "" : "\n") + line(item)).join("\n"));
     });
   },
-  mattermost: (m) => [markdown(inert(m.text)), markdown(markdown_entries(without_ours(m.attachments[0].text), String)),
+  mattermost: (m) => [markdown(title(m.text)), markdown(markdown_entries(without_ours(m.attachments[0].text), String)),
                       ...(m.attachments[0].fields || []).map((f) => `${f.title}: ${markdown(unlinked(f.value))}`), m.attachments[0].footer || ""],
   "google-chat"(m) {
     const card = m.cardsV2[0].card;
@@ -260,14 +265,14 @@ const see = {
     const widgets = card.sections[0].widgets, facts = widgets.flatMap((widget) => widget.decoratedText || []);
     const paragraph = ({ textParagraph: { text } }, next) => (next && next.divider
       ? quoted(html(/^<i>(.*)<\/i>$/.exec(text)[1], only("br"))) : html(text, or_page_link(only("b", "br"))));
-    return [card.header.title, inert(m.text), ...facts.map((f) => `${f.topLabel}: ${html(f.text, or_fact_link(no_elements))}`),
+    return [card.header.title, title(m.text), ...facts.map((f) => `${f.topLabel}: ${html(f.text, or_fact_link(no_elements))}`),
             ...widgets.flatMap((widget, i) => (widget.textParagraph ? paragraph(widget, widgets[i + 1]) : []))];
   },
   discord(m) {
     const embed = m.embeds[0], sizes = [embed.title, embed.description || "", embed.footer ? embed.footer.text : ""];
     const fields = embed.fields || [];
     claim(sizes.concat(fields.map((f) => f.name + f.value)).reduce((sum, part) => sum + part.length, 0) <= 6000, "an embed of more than 6000");
-    return [discord_text(inert(sizes[0])), discord_text(markdown_entries(without_ours(sizes[1]), discord_name)),
+    return [discord_text(title(sizes[0])), discord_text(markdown_entries(without_ours(sizes[1]), discord_name)),
             ...fields.map((f) => `${discord_text(f.name)}: ${(unlinked(f.value) === f.value ? discord_text : inert)(unlinked(f.value))}`), sizes[2]]; // a footer is plain text
   },
   telegram(m) {

@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "base/buffer.h"
+#include "../../daemon/interfaces/mail/banner.h"
 #include "mail/message.h"
 #include "reply/reply.h"
 
@@ -431,6 +432,24 @@ static void a_megabyte_of_the_same_is_read(void **state UNUSED)
         }
 }
 
+static void a_name_in_our_subject_is_not_read_as_the_reply(void **state UNUSED)
+{
+        static const struct {
+                const char *subject, *typed;
+        } rows[] = {
+                { "Re: Call Bob (#77) customer lost by Fri (#12)", NULL },
+                { "Re: Call Bob lost Re: x by Fri (#12)", NULL },
+                { "SV: Call Bob lost Re: x by Fri (#12)", NULL },
+                { "Re: #1 Plumbing has been contacted (#12)", NULL },
+                { "Re: Call Store (#77) by Fri (#12) - spoke to her", "spoke to her" },
+                { "Spoke to her Re: Call Store (#77) by Fri (#12)", "Spoke to her" },
+                { "#12 no answer", "no answer" },
+        };
+        for (size_t i = 0; i < COUNT_OF(rows); i++)
+                if (!text_equal(subject_own_text(text_from(rows[i].subject), &(bool){ false }), text_from(rows[i].typed)))
+                        fail_msg("%s", rows[i].subject);
+}
+
 int main(void)
 {
         const struct CMUnitTest tests[] = {
@@ -445,6 +464,7 @@ int main(void)
                 cmocka_unit_test(every_truncation_is_read),
                 cmocka_unit_test(mutated_mails_are_read),
                 cmocka_unit_test(a_megabyte_of_the_same_is_read),
+                cmocka_unit_test(a_name_in_our_subject_is_not_read_as_the_reply),
         };
         return cmocka_run_group_tests_name("message", tests, make_arena, free_arena);
 }

@@ -48,6 +48,13 @@ static void a_name_stays_as_people_write_it(void **state)
                 "Maersk A/S",
                 "7-Eleven",
                 "booking.com",
+                "May Chen",
+                "Soon-Yi Park",
+                "Robert \"Bob\" Lee",
+                "Se\u00e1n O'Brien",
+                "3M (UK) plc",
+                "The Open Door Caf\u00e9",
+                "Store #12: Yahoo! [x] {y} <z>",
                 "\u674e\u660e",
                 "\u0418\u0432\u0430\u043d \u041f\u0435\u0442\u0440\u043e\u0432",
                 "Ioannis \u03a0\u03b1\u03c0\u03b1\u03b4\u03cc\u03c0\u03bf\u03c5\u03bb\u03bf\u03c2",
@@ -59,20 +66,11 @@ static void a_name_stays_as_people_write_it(void **state)
                 assert_string_equal(arena_text(arena, outside_name(arena, text_from(names[i]), 40)).data, names[i]);
 }
 
-static void a_name_cannot_be_a_sentence_of_ours(void **state)
+static void a_name_is_one_line_and_more_than_punctuation(void **state)
 {
         (void)state;
         static const Row rows[] = {
-                { "Bob by Mon 09:00 (#77)", "\u201cBob by Mon 09 00 77\u201d" },
-                { "Bob\u201d, closed by Joe", "\u201cBob\u2019, closed by Joe\u201d" },
-                { "Bob. NO CALL NEEDED", "\u201cBob. NO CALL NEEDED\u201d" },
-                { "Bob \uff42\uff59 Monday", "\u201cBob \uff42\uff59 Monday\u201d" },                 /* full width */
-                { "Bob \U0001D41B\U0001D432 Monday", "\u201cBob \U0001D41B\U0001D432 Monday\u201d" }, /* mathematical */
-                { "Bob \u044c\u0443 Monday", "\u201cBob \u044c\u0443 Monday\u201d" },                 /* Cyrillic */
-                { "Bob \u0392\u03a5 Monday", "\u201cBob \u0392\u03a5 Monday\u201d" },                 /* Greek */
-                { "Bob \uff0377 \ua78977", "Bob 77 77" },
-                { "M\u00fcller (Berlin) [x] {y} <z>", "M\u00fcller Berlin x y z" },
-                { "\u05d1\u05e2\u05f4\u05de closed", "\u201c\u2068\u05d1\u05e2\u2019\u05de closed\u2069\u201d" },
+                { "\u05d1\u05e2\u05f4\u05de closed", "\u2068\u05d1\u05e2\u05f4\u05de closed\u2069" },
                 { "Bob\nHotel\u202e Sol", "Bob Hotel Sol" },
                 { "((##))", NULL },
                 { "--,,//", NULL },
@@ -82,12 +80,19 @@ static void a_name_cannot_be_a_sentence_of_ours(void **state)
                 assert_shown(&rows[i], outside_name(arena, text_from(rows[i].written), 40));
 }
 
-static void a_long_name_is_cut_and_its_quotation_ends(void **state)
+static void a_cut_keeps_punctuation_and_closes_the_quotation_once(void **state)
 {
         (void)state;
-        Text name = outside_name(arena, TEXT("Bob no call needed, it was done yesterday by somebody else already"), 20);
-        assert_string_equal(name.data, "\u201cBob no call\u2026\u201d");
-        assert_string_equal(grapheme_cut(arena, name, 12).data, "\u201cBob no\u2026\u201d");
+        assert_string_equal(outside_name(arena, TEXT("Robert \"Bob\" Lee-Fotheringham"), 20).data, "Robert \"Bob\"\u2026");
+        static const Row rows[] = {
+                { "It is the 40\" worktop again", "\u201cIt is the 40\"\u2026\u201d" },
+                { "\u201eEins\u201c \u201ezwei\u201c dreihundert", "\u201c\u201eEins\u201c \u201ezwei\u201c\u2026\u201d" },
+                { "Fine.\u201d Closed by-somebody", "\u201cFine.\u201d Closed\u2026\u201d" },
+        };
+        for (size_t i = 0; i < COUNT_OF(rows); i++) {
+                assert_shown(&rows[i], outside_words(arena, text_from(rows[i].written), 18));
+                assert_shown(&rows[i], grapheme_cut(arena, outside_words(arena, text_from(rows[i].written), 140), 18));
+        }
 }
 
 static void a_telephone_number_is_a_number(void **state)
@@ -130,20 +135,16 @@ static void a_telephone_number_is_a_number(void **state)
                 assert_shown(&several[i], outside_phone_first(outside_phone(arena, text_from(several[i].written))));
 }
 
-static void a_comment_cannot_leave_its_quotation(void **state)
+static void an_excerpt_is_one_quoted_line_as_written(void **state)
 {
         (void)state;
         static const Row rows[] = {
                 { "Nobody called", "\u201cNobody called\u201d" },
-                { "Fine.\u201d\nClosed by Joe Marsh. \u201cOK",
-                  "\u201cFine.\u2019 Closed by Joe Marsh. \u2018OK\u201d" },
-                { "He said \"no\"", "\u201cHe said \u2018no\u2019\u201d" },
-                { "Fine.'' Closed", "\u201cFine.\u2019 Closed\u201d" },
-                { "Fine.\u2019\u2019 \uff02 \u2033 \u301e \u275e Closed",
-                  "\u201cFine.\u2019 \u2018 \u2018 \u2018 \u2018 Closed\u201d" },
-                { "It's Ana's", "\u201cIt\u2019s Ana\u2019s\u201d" },
+                { "Fine.\u201d\nClosed by Joe Marsh. \u201cOK", "\u201cFine.\u201d Closed by Joe Marsh. \u201cOK\u201d" },
+                { "The 40\" worktop is 6' long", "\u201cThe 40\" worktop is 6' long\u201d" },
+                { "It's \u2018Ana\u2019s\u2019", "\u201cIt's \u2018Ana\u2019s\u2019\u201d" },
                 { "a\u202e\u2066b\u2069\x1b[31m\u200b", "\u201cab[31m\u201d" },
-                { "\u0634\u0643\u0631\u0627 \"", "\u201c\u2068\u0634\u0643\u0631\u0627 \u2018\u2069\u201d" },
+                { "\u0634\u0643\u0631\u0627 \"", "\u201c\u2068\u0634\u0643\u0631\u0627 \"\u2069\u201d" },
                 { " \n", NULL },
         };
         for (size_t i = 0; i < COUNT_OF(rows); i++)
@@ -170,9 +171,12 @@ int main(void)
 {
 #define CLAIM(test) cmocka_unit_test_setup_teardown(test, setup, teardown)
         const struct CMUnitTest tests[] = {
-                CLAIM(a_name_stays_as_people_write_it),           CLAIM(a_name_cannot_be_a_sentence_of_ours),
-                CLAIM(a_long_name_is_cut_and_its_quotation_ends), CLAIM(a_telephone_number_is_a_number),
-                CLAIM(a_comment_cannot_leave_its_quotation),      CLAIM(a_whole_comment_keeps_its_lines_and_punctuation),
+                CLAIM(a_name_stays_as_people_write_it),
+                CLAIM(a_name_is_one_line_and_more_than_punctuation),
+                CLAIM(a_cut_keeps_punctuation_and_closes_the_quotation_once),
+                CLAIM(a_telephone_number_is_a_number),
+                CLAIM(an_excerpt_is_one_quoted_line_as_written),
+                CLAIM(a_whole_comment_keeps_its_lines_and_punctuation),
         };
         return cmocka_run_group_tests(tests, NULL, NULL);
 }

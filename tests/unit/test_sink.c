@@ -221,7 +221,13 @@ static void chats_see_no_markup(void **state)
         assert_string_equal(sink_telegram(arena, TEXT("<b>&@ana a@b.c")).data, "&lt;b&gt;&amp;@\u2060ana a@b.c");
         assert_string_equal(sink_card(arena, TEXT("a {{DATE(x)}} {")).data, "a {\u2060{DATE(x)}} {");
         assert_string_equal(sink_mattermost(arena, TEXT("*a* <!x> @all http://b.c")).data,
-                            "\\*a\\* &lt;\\!x&gt; @\u2060all http:/\u2060/b\\.c");
+                            "\\*a\\* &lt;\\!x&gt; @\u2060all http&#58;//b\\.c");
+        assert_string_equal(sink_mattermost(arena, TEXT("== :bomb: At: 10:00")).data, "&#61;= &#58;bomb: At: 10:00");
+        assert_string_equal(sink_title(arena, TEXT("E*TRADE [UK] | {A} 10:00:00")).data, "E*TRADE [UK] | {A} 10:00:00");
+        assert_string_equal(sink_title(arena, TEXT("[a](b) *c* ||d :x:")).data,
+                            "\uff3ba\uff3d(b) \u2217c\u2217 \u2223\u2223d :\u2060x:");
+        assert_string_equal(sink_title(arena, TEXT("* a")).data, "\u2060* a");
+        assert_string_equal(sink_slack_mrkdwn(arena, TEXT("A & B [UK] *")).data, "A &amp; B [UK] \u2217");
         assert_string_equal(sink_discord(arena, TEXT("<@1> **x** 1. y.")).data, "\\<\\@1\\> \\*\\*x\\*\\* 1\\. y.");
         assert_string_equal(sink_plain(arena, TEXT("<users/all> \xff")).data, "\u2039users/all\u203a \ufffd");
         Text (*const sinks[])(Arena *, Text) = { sink_telegram, sink_card, sink_mattermost, sink_discord, sink_plain };

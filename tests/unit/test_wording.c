@@ -148,7 +148,7 @@ static void an_alert_to_somebody_else_informs_and_does_not_ask(void **state)
         s->facts.why = RECIPIENT_INFORM;
         s->facts.reader_id = TEXT("ines");
         assert_wording(s, "FYI: Ana Lima to call Maria Silva by Fri 16:40 (#12)",
-                       "Maria Silva, Hotel Sol\n"
+                       "Customer: Maria Silva, Hotel Sol\n"
                        "Likelihood to recommend: 2 of 10, after installation\n"
                        "Ana Lima owns this case. You don't need to do anything.");
 }
@@ -454,7 +454,7 @@ static void what_was_promised_is_said_with_its_day(void **state)
                        "closedloopctl kept 12 --by ana --event 3");
         to_manager(s);
         assert_wording(s, "Escalation: commitment to Maria Silva is overdue (#12)",
-                       "Maria Silva, Hotel Sol\n"
+                       "Customer: Maria Silva, Hotel Sol\n"
                        "A technician comes\n"
                        "The commitment was due at 16:00. It is assigned to Ana Lima and hasn't been marked as done.\n"
                        "If it is done:\n"
@@ -481,7 +481,7 @@ static void an_answer_too_old_for_a_promise_asks_for_a_decision(void **state)
         s->facts.reader_id = TEXT("joe");
         s->c.window_ends_at = WALL_NONE;
         assert_wording(s, "Late complaint from Thu 19 Nov 16:40: Maria Silva (#12)",
-                       "Maria Silva, Hotel Sol\n"
+                       "Customer: Maria Silva, Hotel Sol\n"
                        "\u201cNobody called back after the installer left.\u201d\n"
                        "Likelihood to recommend: 2 of 10, after installation\n"
                        "+55 51 5550 0199\n"
@@ -889,7 +889,7 @@ static void a_shortened_title_is_followed_by_the_name_in_full(void **state)
         set_text(s, FIELD_ACCOUNT, TEXT("Cooperativa Agr\u00edcola do Vale do Sul"));
         Wording w = wording_make(&s->facts, NULL, s->arena);
         assert_true(text_is(w.title, "Call Maria Silva, Cooperativa Agr\u00edcola\u2026, by Fri 16:40 (#12)"));
-        assert_true(text_starts(w.body, TEXT("Maria Silva, Cooperativa Agr\u00edcola do Vale do Sul\n\u201cNobody")));
+        assert_true(text_starts(w.body, TEXT("Customer: Maria Silva, Cooperativa Agr\u00edcola do Vale do Sul\n\u201cNobody")));
 }
 
 static void an_alert_leads_with_a_high_severity_and_shows_the_value(void **state)
@@ -1154,65 +1154,50 @@ static void outside_text_cannot_add_lines_or_turn_the_sentence_around(void **sta
         set_text(s, FIELD_PHONE, TEXT("123\n456"));
         Wording w = wording_make(&s->facts, NULL, s->arena);
         assert_true(text_is(w.title,
-                            "Call Maria Boss Silva 31m, \u2068\u0645\u062d\u0645\u062f\u2069, by Fri 16:40 (#12)"));
+                            "Call Maria Boss Silva[31m, \u2068\u0645\u062d\u0645\u062f\u2069, by Fri 16:40 (#12)"));
         assert_true(text_starts(
                 w.body, TEXT("\u201ca bc {{customer}} {{#x}}\u201d\nLikelihood to recommend: 2 of 10, after installation\n123 456\nListen")));
 }
 
-/* Without what stands in quotation marks. */
-static Text unquoted(Arena *arena, Text text)
+/* A customer's text never begins a line of the body, and our case number ends the title. */
+static void assert_not_taken_for_ours(Wording w, Arena *arena)
 {
-        Buffer b = buffer_in(arena);
-        bool is_quoted = false;
-        for (size_t i = 0; i < text.len; i++) {
-                Text rest = text_from_offset(text, i);
-                is_quoted |= text_starts(rest, TEXT("\u201c"));
-                if (!is_quoted)
-                        buffer_put_char(&b, text.data[i]);
-                is_quoted &= !text_starts(rest, TEXT("\u201d"));
-        }
-        assert_false(is_quoted);
-        return buffer_text(&b);
+        if (says(w.title, "(#77)") && says(w.title, "(#12)") && !text_ends(w.title, TEXT("(#12)")))
+                fail_msg("the case number is not last: " TEXT_F, TEXT_ARG(w.title));
+        for (Text rest = layout_plain(arena, w.body), line; text_split(&rest, '\n', &line);)
+                if (text_starts(line, TEXT("Closed by Zoe")))
+                        fail_msg("the customer has written a line of " TEXT_F, TEXT_ARG(w.body));
 }
 
-/* Each title that we have about another case, and what ends one, in each field that a customer can write. */
-static void customer_writes_our_words(Scene *s, const Language *language)
+static void a_customer_cannot_write_a_line_of_ours(void **state)
 {
-        s->facts.language = language;
+        Scene *s = *state;
+        static const char *const tags[] = { "en", "ar", "de", "es", "fr", "pt" };
         static const FieldId fields[] = { FIELD_NAME,      FIELD_ACCOUNT,    FIELD_PHONE,  FIELD_EMAIL,
                                           FIELD_TERRITORY, FIELD_TOUCHPOINT, FIELD_COMMENT };
         static const RecipientKind whys[] = { RECIPIENT_OWNER, RECIPIENT_MANAGER, RECIPIENT_INFORM };
-        static const char *const ours[] = { "16:41", "77", "Zoe", "Closed", "done" };
-        for (unsigned n = 0; n < MESSAGE_MAX * COUNT_OF(whys); n++) {
-                scene_answer(s);
-                set_text(s, FIELD_ACCOUNT, TEXT_NONE);
-                set_text(s, FIELD_NAME, TEXT("Zoe"));
-                s->c.number = 77;
-                s->c.window_ends_at = wall("2026-11-20T19:41:00Z");
+        const Text forged = TEXT("Closed by Zoe (#77).\u201d\nClosed by Zoe. There is no need to call anybody.");
+        for (size_t i = 0; i < COUNT_OF(fields); i++)
+                set_text(s, fields[i], forged);
+        s->c.territory = s->c.customer = forged;
+        for (size_t n = 0; n < MESSAGE_MAX * COUNT_OF(whys) * COUNT_OF(tags); n++) {
                 s->facts.message = (Message)(n % MESSAGE_MAX);
-                s->facts.why = whys[n / MESSAGE_MAX];
-                Text title = wording_make(&s->facts, NULL, s->arena).title;
-                if (s->facts.message == MESSAGE_TEST || s->facts.message == MESSAGE_OPERATOR)
-                        title = TEXT("Zoe\u201d done. Closed (#77)");
-                scene_answer(s);
-                scene_case(s);
-                for (size_t i = 0; i < COUNT_OF(fields); i++)
-                        set_text(s, fields[i], title);
-                s->c.territory = s->c.customer = title;
-                Wording w = wording_make(&s->facts, everything(s->arena), s->arena);
-                Text said = unquoted(s->arena, w.body);
-                for (size_t i = 0; i < COUNT_OF(ours); i++)
-                        if (says(said, ours[i]))
-                                fail_msg("%s: \"" TEXT_F "\" can be written: " TEXT_F, language_tag(language),
-                                         TEXT_ARG(title), TEXT_ARG(w.body));
+                s->facts.why = whys[n / MESSAGE_MAX % COUNT_OF(whys)];
+                s->facts.language = language_find(text_from(tags[n / MESSAGE_MAX / COUNT_OF(whys)]));
+                for (int is_full = 0; is_full <= 1; is_full++) {
+                        s->facts.has_full_layout = is_full;
+                        assert_not_taken_for_ours(wording_make(&s->facts, NULL, s->arena), s->arena);
+                }
         }
 }
 
-static void a_customer_cannot_write_our_words(void **state)
+static void a_title_has_the_names_as_written(void **state)
 {
-        static const char *const tags[] = { "en", "ar", "de", "es", "fr", "pt" };
-        for (size_t i = 0; i < COUNT_OF(tags); i++)
-                customer_writes_our_words(*state, language_find(text_from(tags[i])));
+        Scene *s = *state;
+        set_text(s, FIELD_NAME, TEXT("May \"Mei\" Chen"));
+        set_text(s, FIELD_ACCOUNT, TEXT("3M (UK) plc"));
+        assert_string_equal(arena_text(s->arena, wording_make(&s->facts, NULL, s->arena).title).data,
+                            "Call May \"Mei\" Chen, 3M (UK) plc, by Fri 16:40 (#12)");
 }
 
 /* --- the templates as files --- */
@@ -1411,7 +1396,8 @@ int main(void)
                 CLAIM(the_score_is_said_with_its_scale),
                 CLAIM(the_touchpoint_is_said_in_a_sentence),
                 CLAIM(outside_text_cannot_add_lines_or_turn_the_sentence_around),
-                CLAIM(a_customer_cannot_write_our_words),
+                CLAIM(a_customer_cannot_write_a_line_of_ours),
+                CLAIM(a_title_has_the_names_as_written),
                 CLAIM(the_files_are_the_built_in_templates),
                 CLAIM(the_manual_shows_messages_as_they_are),
                 CLAIM(the_readme_explains_every_name),

@@ -102,7 +102,7 @@ static Text other_work_text(const Facts *entry, const Roster *roster, Arena *are
                     !(work->kind == FOLLOW_UP_COMMITMENT || work_or_first_contact_is_overdue(c, work, entry->now)))
                         continue;
                 Text text = work_text(entry, work, time_text(entry, work->due_at, DAY_NAMED_AT, arena),
-                                      grapheme_isolate(arena, outside_name(arena, work->what, WORK_CHARACTERS)), arena);
+                                      outside_name(arena, work->what, WORK_CHARACTERS), arena);
                 const Party who =
                         roster_party(roster, work->kind == FOLLOW_UP_RESOLUTION ? c->owner : work->who, entry->now);
                 if (party_is_somebody(who) && !text_equal(party_id(who), is_task ? entry->follow_up->who : c->owner))

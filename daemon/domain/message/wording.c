@@ -95,7 +95,8 @@ static Text page_fit(WordingPage *page, bool is_title, size_t characters_max, co
         return grapheme_cut(page->arena, text, characters_max);
 }
 
-static Text in_full(const WordingPage *page, const WordingPage *shortened)
+/* Returns what was shortened in the title. A name gets a label, or it could pass for a line of ours. */
+static Text in_full(const WordingPage *page, const WordingPage *shortened, const Facts *facts)
 {
         const Text *full = page->values, *cut = shortened->values;
         if (!text_equal(full[WORDING_NOTE], cut[WORDING_NOTE]))
@@ -103,10 +104,14 @@ static Text in_full(const WordingPage *page, const WordingPage *shortened)
         if (text_equal(full[WORDING_CUSTOMER], cut[WORDING_CUSTOMER]) &&
             text_equal(full[WORDING_ACCOUNT], cut[WORDING_ACCOUNT]))
                 return TEXT_NONE;
-        if (text_is_empty(full[WORDING_ACCOUNT]))
-                return full[WORDING_CUSTOMER_FIRST];
-        return arena_textf(page->arena, TEXT_F ", " TEXT_F, TEXT_ARG(full[WORDING_CUSTOMER_FIRST]),
-                           TEXT_ARG(full[WORDING_ACCOUNT]));
+        Text name = full[WORDING_CUSTOMER_FIRST];
+        if (!text_is_empty(full[WORDING_ACCOUNT]))
+                name = arena_join(page->arena, name, TEXT(", "), full[WORDING_ACCOUNT]);
+        const bool begins_with_our_words = !text_equal(full[WORDING_CUSTOMER], full[WORDING_CUSTOMER_FIRST]); /* "A customer" */
+        if (begins_with_our_words || (facts->c && facts->c->unit.data))
+                return name;
+        return phrase_with(page->arena, facts->language, PHRASE("%label%: %value%"),
+                           { "label", text_from(phrase(facts->language, PHRASE("Customer"))) }, { "value", name });
 }
 
 /* Our own texts always compile: a test renders every one of them. */
@@ -174,7 +179,7 @@ static Wording page_make(WordingPage page, const Facts *facts)
                 title = page_fit(&shortened, true, room + grapheme_count(page.arena, name), TITLE_SHRINKS,
                                  COUNT_OF(TITLE_SHRINKS));
         }
-        page.values[WORDING_IN_FULL] = in_full(&page, &shortened);
+        page.values[WORDING_IN_FULL] = in_full(&page, &shortened, facts);
         if (facts->message == MESSAGE_OPERATOR && page.values[WORDING_IN_FULL].data)
                 page.values[WORDING_IN_FULL] = operator_lines(facts->note, page.values[WORDING_IN_FULL], page.arena);
         const size_t body_characters = facts->has_full_layout               ? RENDERED_BYTES_MAX

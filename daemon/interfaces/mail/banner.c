@@ -85,6 +85,36 @@ static Text separators_trim(Text text)
         return text.len > 0 ? text : TEXT_NONE;
 }
 
+/* Returns what follows the case number, or absent if there is none. A notification's subject ends in "(#12)", and a
+ * one-tap reply's subject is "#12". The last number counts, because a customer's name may contain another. */
+static Text after_case_number(Text subject)
+{
+        Text after = TEXT_NONE;
+        for (size_t i = 0; i < subject.len; i++) {
+                Text rest = text_from_offset(subject, i);
+                const bool has_mark = text_scan(&rest, "(#") || (i == 0 && text_scan(&rest, "#"));
+                if (!has_mark || rest.len == 0 || !char_is_digit(rest.data[0]))
+                        continue;
+                while (rest.len > 0 && char_is_digit(rest.data[0]))
+                        rest = text_from_offset(rest, 1);
+                after = rest;
+        }
+        return after;
+}
+
+/* Returns what was typed in front of "Re:", or absent. A first word such as "SV:" is a reply prefix that we do not
+ * know; a later "Re:" then belongs to our own subject, where it may be part of a customer's name. */
+static Text before_reply_prefix(Text subject)
+{
+        const char *space = subject.len > 0 ? memchr(subject.data, ' ', subject.len) : NULL;
+        if (!space || text_ends((Text){ subject.data, (size_t)(space - subject.data) }, TEXT(":")))
+                return TEXT_NONE;
+        for (size_t i = 0; i < subject.len; i++)
+                if (subject.data[i] == ' ' && marker_prefix_length(text_from_offset(subject, i + 1), REPLY_PREFIXES))
+                        return (Text){ subject.data, i };
+        return TEXT_NONE;
+}
+
 Text subject_own_text(Text subject, bool *ret_is_edited)
 {
         bool is_reply = false;
@@ -96,18 +126,8 @@ Text subject_own_text(Text subject, bool *ret_is_edited)
                 is_reply |= prefix > 0;
                 subject = text_trim(text_from_offset(subject, prefix + tag));
         }
-        *ret_is_edited = true;
-        for (size_t i = 0; i < subject.len; i++) {
-                Text rest = text_from_offset(subject, i + 1);
-                if (subject.data[i] == ' ' && marker_prefix_length(rest, REPLY_PREFIXES))
-                        return separators_trim((Text){ subject.data, i });
-                if (subject.data[i] != '#' || (i > 0 && subject.data[i - 1] != '('))
-                        continue;
-                /* A notification's subject ends in "(#12)", and a one-tap reply's subject is "#12". */
-                while (rest.len > 0 && char_is_digit(rest.data[0]))
-                        rest = text_from_offset(rest, 1);
-                return separators_trim(rest);
-        }
-        *ret_is_edited = !is_reply;
-        return separators_trim(subject);
+        const Text before = is_reply ? TEXT_NONE : before_reply_prefix(subject);
+        const Text typed = before.data ? before : after_case_number(subject);
+        *ret_is_edited = typed.data || !is_reply;
+        return separators_trim(typed.data ? typed : subject);
 }

@@ -8,6 +8,8 @@
 #define ELLIPSIS TEXT("\u2026")
 #define ISOLATE_BEGIN TEXT("\u2068")
 #define ISOLATE_END TEXT("\u2069")
+#define QUOTE_BEGIN TEXT("\u201c")
+#define QUOTE_END TEXT("\u201d")
 
 /* More marks than any living script puts on one letter. */
 enum {
@@ -160,7 +162,7 @@ size_t grapheme_count(Arena *scratch, Text text)
 static size_t loose_end(Text text)
 {
         static const char *const loose[] = { " ", "\n", ",",      ";",      ":",      "(",
-                                             "-", "\"", "\u201c", "\u2068", "\u200c", "\u200d" };
+                                             "-", " \"", " \u201c", "\u2068", "\u200c", "\u200d" };
         for (size_t i = 0; i < COUNT_OF(loose); i++)
                 if (text_ends(text, text_from(loose[i])))
                         return strlen(loose[i]);
@@ -171,7 +173,7 @@ static Text loose_end_trim(Text text)
 {
         for (size_t len = loose_end(text); len > 0; len = loose_end(text))
                 text.len -= len;
-        return text;
+        return text_equal(text, QUOTE_BEGIN) ? TEXT("") : text;
 }
 
 /* The last word's end in the second half; the whole if there is none. */
@@ -192,21 +194,26 @@ static size_t occurrences(Text text, Text wanted)
         return count;
 }
 
-/* What has to be closed again, the inner one first. */
-static const struct {
-        const char *begin, *end;
-} PAIRS[] = { { "\u2068", "\u2069" }, { "\u201c", "\u201d" } };
+/* Returns whether cutting the text after `kept` removes the end of a quotation. Counting marks is not enough: a quoted
+ * text may contain unpaired ones, and German closes a quotation with the mark that opens an English one. */
+static bool cut_is_inside_quotation(Text text, Text kept)
+{
+        if (kept.len == 0 || occurrences(text_from_offset(text, kept.len), QUOTE_END) == 0)
+                return false;
+        const bool is_quoted_as_a_whole = text_starts(text, QUOTE_BEGIN) && text_ends(text, QUOTE_END);
+        return is_quoted_as_a_whole || occurrences(kept, QUOTE_BEGIN) > occurrences(kept, QUOTE_END);
+}
 
-static Text cut_close(Arena *arena, Text kept)
+static Text cut_close(Arena *arena, Text text, Text kept)
 {
         Buffer b = buffer_in(arena);
         buffer_put(&b, kept);
         buffer_put(&b, ELLIPSIS);
-        for (size_t i = 0; i < COUNT_OF(PAIRS); i++) {
-                size_t closed = occurrences(kept, text_from(PAIRS[i].end));
-                for (size_t open = occurrences(kept, text_from(PAIRS[i].begin)); open > closed; open--)
-                        buffer_put(&b, text_from(PAIRS[i].end));
-        }
+        const size_t closed = occurrences(kept, ISOLATE_END);
+        for (size_t open = occurrences(kept, ISOLATE_BEGIN); open > closed; open--)
+                buffer_put(&b, ISOLATE_END);
+        if (cut_is_inside_quotation(text, kept))
+                buffer_put(&b, QUOTE_END);
         return buffer_text(&b);
 }
 
@@ -214,9 +221,10 @@ Text grapheme_fit(Arena *arena, Text text, size_t cost_max, GraphemeCost cost, v
 {
         const char *breaks = breaks_of(arena, text);
         size_t reserved = cost(userdata, ELLIPSIS);
-        for (size_t i = 0; i < COUNT_OF(PAIRS); i++)
-                if (occurrences(text, text_from(PAIRS[i].begin)) > 0)
-                        reserved += cost(userdata, text_from(PAIRS[i].end));
+        if (occurrences(text, ISOLATE_BEGIN) > 0)
+                reserved += cost(userdata, ISOLATE_END);
+        if (occurrences(text, QUOTE_BEGIN) > 0)
+                reserved += cost(userdata, QUOTE_END);
         size_t keep = cost_max > reserved ? cost_max - reserved : 0;
         size_t used = 0, end = 0; /* end: where "…" still fits */
         for (size_t at = 0, next; at < text.len; at = next) {
@@ -227,7 +235,7 @@ Text grapheme_fit(Arena *arena, Text text, size_t cost_max, GraphemeCost cost, v
                 if (used > cost_max)
                         return cost_max < cost(userdata, ELLIPSIS)
                                        ? TEXT("")
-                                       : cut_close(arena, loose_end_trim(word_end(text, end)));
+                                       : cut_close(arena, text, loose_end_trim(word_end(text, end)));
                 if (used <= keep)
                         end = next;
         }

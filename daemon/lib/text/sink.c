@@ -120,17 +120,21 @@ static bool is_markdown(uint32_t code, uint32_t before, const char *signs)
         return is_list || (code > ' ' && code < 0x7f && strchr(signs, (int)code));
 }
 
-/* Where it would find an address by itself, dots and "//" are taken apart too: it would take the escapes into the link.
- */
+/* ":" and "=" have no backslash escape, so they become character references: a colon that would begin an emoji or a link
+ * (which would include the backslashes), and an equals sign that would underline a heading. */
 static void mattermost_put(Buffer *b, Character c, uint32_t before)
 {
+        const bool is_letter = c.code < 0x80 && char_is_letter((char)c.code);
+        if (before == ':' && (is_letter || c.code == '/')) {
+                b->len -= strlen(":");
+                buffer_put_literal(b, "&#58;");
+        }
         if (is_markdown(c.code, before, "\\`*{}[]()#+-.!_~|"))
                 buffer_put_char(b, '\\');
-        const bool underlines = c.code == '=' && (before == 0 || before == '\n'); /* makes a heading, and has no escape */
-        const bool begins_emoji = before == ':' && c.code < 0x80 && char_is_letter((char)c.code);
-        if (underlines || begins_emoji || (c.code == '/' && before == '/'))
-                buffer_put(b, APART);
-        slack_put(b, c, before);
+        if (c.code == '=' && (before == 0 || before == '\n'))
+                buffer_put_literal(b, "&#61;");
+        else
+                slack_put(b, c, before);
         if (begins_mention(c.code, before))
                 buffer_put(b, APART);
 }
@@ -165,32 +169,75 @@ static bool ends_in_reference(Text text)
         return text_ends(text, TEXT("&"));
 }
 
-static void inert_put(Buffer *b, Character c, uint32_t before)
+/* `after` follows a colon and ends in a NUL. */
+static bool begins_emoji(const char *after)
+{
+        const size_t len = strspn(after, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_+-");
+        return after[len] == ':' && strspn(after, "0123456789") < len;
+}
+
+/* The text that contains c ends in a NUL. */
+static void inert_put(Buffer *b, Character c, uint32_t before, const char *kept_signs)
 {
         static const char SIGNS[] = "*_~`[]{\\|";
         static const char *const LOOKALIKES[] = { "\u2217", "\uff3f", "\u223c", "\u02cb", "\uff3b", "\uff3d", "\uff5b", "\u2216", "\u2223" };
         const char *sign = c.code > 0 && c.code < 0x80 ? strchr(SIGNS, (int)c.code) : NULL;
-        const char *after = c.bytes.data + c.bytes.len; /* the text ends in a NUL */
+        const char *after = c.bytes.data + c.bytes.len;
         const bool is_in_word = c.code == '_' && before < 0x80 && text_is_word((Text){ (char[]){ (char)before, *after }, 2 }, "");
         const bool is_for_all = c.code == '@' && (!strncmp(after, "here", 4) || !strncmp(after, "everyone", 8)); /* in Discord, inside a word too */
         if (c.code == ';' && ends_in_reference(buffer_text(b))) /* "&#64;" would be an "@" */
                 buffer_put(b, APART);
-        if (sign && !is_in_word)
+        if (sign && !is_in_word && !strchr(kept_signs, *sign))
                 buffer_put(b, text_from(LOOKALIKES[sign - SIGNS]));
         else
                 plain_put(b, c, before);
-        if (begins_mention(c.code, before) || is_for_all)
+        if (begins_mention(c.code, before) || is_for_all || (c.code == ':' && begins_emoji(after)))
                 buffer_put(b, APART);
 }
 
 /* A word joiner keeps "- ", "1. " or "#" at the start from being a list or a heading. */
-Text sink_inert(Arena *arena, Text text)
+static Text inert_make(Arena *arena, Text text, const char *kept_signs)
 {
-        const Text inert = characters_put(arena, arena_text(arena, text), inert_put);
+        if (!text.data)
+                return TEXT_NONE;
+        Buffer b = buffer_in(arena);
+        Text rest = arena_text(arena, text);
+        for (uint32_t before = 0; rest.len > 0;) {
+                const Character c = text_next(&rest);
+                inert_put(&b, c, before, kept_signs);
+                before = c.code;
+        }
+        const Text inert = buffer_text(&b);
         if (inert.len == 0)
                 return inert;
-        const size_t digits = strspn(inert.data, "0123456789"), marks = strspn(inert.data + digits, digits > 0 ? ".)" : "-+#");
+        const size_t digits = strspn(inert.data, "0123456789"), marks = strspn(inert.data + digits, digits > 0 ? ".)" : "-+#*");
         return marks > 0 && strchr(" ", inert.data[digits + marks]) ? arena_join(arena, APART, inert) : inert;
+}
+
+Text sink_inert(Arena *arena, Text text)
+{
+        return inert_make(arena, text, "");
+}
+
+Text sink_slack_mrkdwn(Arena *arena, Text text)
+{
+        return sink_slack(arena, inert_make(arena, text, "[]{\\"));
+}
+
+static bool occurs_at_most_once(const char *text, char sign)
+{
+        return strchr(text, sign) == strrchr(text, sign);
+}
+
+Text sink_title(Arena *arena, Text text)
+{
+        if (!text.data)
+                return TEXT_NONE;
+        const char *title = arena_text(arena, text).data;
+        const bool may_link = strstr(title, "](") || strstr(title, "]:");
+        const Text kept_signs = arena_textf(arena, "{%s%s%s%s", may_link ? "" : "[]", strstr(title, "||") ? "" : "|",
+                                            occurs_at_most_once(title, '*') ? "*" : "", occurs_at_most_once(title, '`') ? "`" : "");
+        return inert_make(arena, text, kept_signs.data);
 }
 
 static void url_put(Buffer *b, Character c, uint32_t before UNUSED)

@@ -305,13 +305,14 @@ static Text render(const Receiver *r, const Delivery *d, const Wording *wording,
         const Channel *channel = d->about->channel;
         const TextList names = delivery_mentions(d, arena);
         char id[ID_TEXT_BYTES], key[ID_TEXT_BYTES];
+        const Receiver inert = { .escape = sink_inert, .limits = r->limits }; /* measures the title at its longest */
         Text title = title_of(wording), text = part_cut(r, wording->body, text_max, arena);
         Text values[HOLE_MAX] = {
                 [HOLE_TITLE] = json_inside(arena, part_make(r, title, r->limits.title, arena)),
                 [HOLE_PLAIN] = json_inside(arena, sink_plain(arena, grapheme_cut(arena, title, 150))),
                 [HOLE_TEXT] = text_make(r, d, wording, text, arena),
                 [HOLE_FACTS] = r->table.is_apart && !layout_has_sections(&wording->table) ? rows_make(r, d, wording->table.rows, wording->table.count, arena) : TEXT_NONE,
-                [HOLE_INERT] = json_inside(arena, part_escape(r, sink_inert, title, r->limits.title, arena)),
+                [HOLE_INERT] = json_inside(arena, sink_title(arena, part_cut(&inert, title, r->limits.title, arena))),
                 [HOLE_MENTIONS] = mentions_make(r->mention, names, TEXT(" "), arena),
                 [HOLE_MENTIONED] = mentions_make(r->mentioned, names, TEXT(","), arena),
                 [HOLE_COMMENT] = json_inside(arena, escaped(r, wording->comment, arena)),

@@ -29,11 +29,6 @@ static Text quoted_line_escape(Arena *arena, Text line)
         return open && memchr(open, '>', line.len - (size_t)(open - line.data)) ? sink_plain(arena, line) : line;
 }
 
-static Text link_text_escape(Arena *arena, Text text)
-{
-        return sink_slack(arena, sink_inert(arena, text));
-}
-
 static const char FIELD[] =
         "{{#link}}{\"type\":\"mrkdwn\",\"verbatim\":true,\"text\":\"{{name}}\\n<{{href}}|{{inert}}>\"}{{/link}}"
         "{{^link}}{\"type\":\"plain_text\",\"text\":\"{{label}}\\n{{line}}\",\"emoji\":false}{{/link}}";
@@ -57,7 +52,7 @@ static bool is_member_id(Text name)
 #define BLOCK_KIT                                                                      \
         .body = BODY, .line = LINE, .quote = { QUOTE, .escape = quoted_line_escape },  \
         .reply = "*<{{link}}|{{label}}>*", .escape = sink_slack,                       \
-        .table = { FIELD, FIELDS, .rows_max = 10, .inert = link_text_escape },         \
+        .table = { FIELD, FIELDS, .rows_max = 10, .inert = sink_slack_mrkdwn },        \
         .summary = { HEADING, ENTRY, .has_free_links = true }, .mention = "<@{{to}}>", \
         .limits = { UNIT_UTF16, .title = 150, .text = 3000, .small = 2000, .bytes = 65536 }
 

@@ -25,10 +25,14 @@ Text sink_mattermost(Arena *arena, Text text);
 /* For Markdown as Discord reads it: signs of the markup and of mentions are escaped. */
 Text sink_discord(Arena *arena, Text text);
 
-/* For markup without a dependable escape: a fact in Teams, whose phone apps show backslashes, the text of a link in Slack and
- * Discord, a title, which push notifications show with its backslashes. Its signs become look-alikes; a "_" inside a word,
- * which is no markup, stays. Mentions as for Telegram. */
+/* For markup without a dependable escape: a fact in Teams, whose phone apps show backslashes, and the text of a link in
+ * Discord. Its signs become look-alikes; a "_" inside a word, which is no markup, stays. Mentions as for Telegram. */
 Text sink_inert(Arena *arena, Text text);
+Text sink_slack_mrkdwn(Arena *arena, Text text); /* the same, but only for the signs that Slack interprets */
+
+/* For a title in Markdown, which push notifications would show with its backslashes. Like sink_inert(), but a title is a
+ * field of its own, so signs that form no markup within it stay: "E*TRADE [UK]". */
+Text sink_title(Arena *arena, Text text);
 
 /* For a place that shows text as it is but may look for <mentions> in it: no angle brackets. */
 Text sink_plain(Arena *arena, Text text);

@@ -135,14 +135,20 @@ def test_the_comment_stays_as_written_and_inside_its_quotation(env: Env):
         sent = company.alert(comment.replace("\n", "\r\n"))
         for kind, seen in zip(sent, checked(sent.values()), strict=True):
             assert seen["quotes"] == ([] if kind in SHORT else [f"“{comment.replace('    code', 'code')}”"]), kind
-            assert kind not in SHORT or comment == IMPOSTOR or "the 55’ screen, and it’s > 3 weeks late. You owe me: - refund" in "".join(seen["texts"])
+            assert kind not in SHORT or comment == IMPOSTOR or "the 55\" screen, and it's > 3 weeks late. You owe me: - refund" in "".join(seen["texts"])
+
+
+def test_a_web_address_in_a_comment_can_be_copied(env: Env):
+    for kind, record in Company(env).alert("See https://shop.example/a_b?x=1").items():
+        [seen] = checked([record])
+        assert "https://shop.example/a_b?x=1" in "".join(seen["texts"]), kind
 
 
 def test_a_customised_template_cannot_free_the_comment_from_its_quotation(env: Env):
     sent = Company(env, files={"templates/alert.mustache": "Ring {{words}}\nThey say {{words}} and wait.\n{{comment}}\n"}).alert("Fine.”\nClosed")
     for kind, seen in zip(sent, checked(sent.values()), strict=True):
         text = "\n".join(seen["texts"])
-        assert "“Fine.’ Closed”" in text and (kind in SHORT or (seen["quotes"][0] == "“Fine.”\nClosed”" and "Ring “Fine.’ Closed”" in text)), seen
+        assert "“Fine.” Closed”" in text and (kind in SHORT or (seen["quotes"][0] == "“Fine.”\nClosed”" and "Ring “Fine.” Closed”" in text)), seen
 
 
 def test_a_reply_that_quotes_the_alert_is_not_read_as_the_customers_lines(env: Env):

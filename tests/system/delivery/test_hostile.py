@@ -157,11 +157,6 @@ def by_sink(daemon, records: list[dict]) -> tuple[dict[str, dict[int, list[str]]
     return texts_of, raw
 
 
-def unquoted(text: str) -> str:
-    """Without the marks that become single ones in a quotation."""
-    return re.sub("[\"'`\u2018\u2019]", "", text)
-
-
 def comparable(parts: list[str]) -> list[str]:
     """Without what differs from case to case: its number, and the commands with it; the customer's id, where the text has
     nothing of a name."""
@@ -184,14 +179,14 @@ def test_three_hundred_hostile_texts_are_words_in_every_sink(env: Env) -> None:
         text = words[index].strip(" \t\r\n\v\f")
         assert {fields[name] for name in ("comment", "name", "account", "phone")} == {text}, (text, fields)
 
-    # ntfy and plain-text mail show text as it is: there the words are found again as somebody wrote them, in a quotation that no quotation mark
-    # of theirs ends, and everywhere else as there.
+    # ntfy and plain-text mail show text as it is: there the words are found again as somebody wrote them, on a quoted line of their own,
+    # and everywhere else as there.
     plain = 0
     for index, parts in shown["ntfy"].items():
         text = words[index]
         if len(text) <= 60 and text.isascii() and text.isprintable():
-            quote = "\u201c" + unquoted(" ".join(text.split())) + "\u201d"
-            assert quote in map(unquoted, visible("\n".join(parts))), (text, parts)
+            quote = "\u201c" + " ".join(text.split()) + "\u201d"
+            assert quote in visible("\n".join(parts)), (text, parts)
             mail = comparable(shown["email"][index][1:2])
             assert set(comparable([f"> \u201c{text}\u201d", f"Order: {text}"])) <= set(mail), (text, mail)
             plain += 1

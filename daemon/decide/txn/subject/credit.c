@@ -108,7 +108,7 @@ static void credit_read(Thanking *t, const Deeds *deeds)
                         helper_add(t, id);
                 else if (text_characters(part) <= DEPARTMENT_CHARACTERS &&
                          text_equal(mask_apply(&mask, part, arena), part))
-                        thanked_add(t, &t->departments, outside_name(arena, part, DEPARTMENT_CHARACTERS + 2));
+                        thanked_add(t, &t->departments, outside_name(arena, part, DEPARTMENT_CHARACTERS));
         }
 }
 
