@@ -89,12 +89,12 @@ static Text list_entries_json(const AboutList *list, Arena *arena)
 
 static Text mentions_json(const Delivery *d, Arena *arena)
 {
-        const TextList mentions = delivery_mentions(d, arena);
+        const MentionList mentions = delivery_mentions(d, arena);
         Buffer b = buffer_in(arena);
         JsonWriter w = json_writer(&b);
         json_open(&w, '[');
         for (size_t i = 0; i < mentions.count; i++)
-                json_put_text(&w, mentions.texts[i]);
+                json_put_text(&w, mentions.items[i].id);
         json_close(&w, ']');
         return buffer_text(&b);
 }

@@ -169,7 +169,7 @@ function markdown(source) { // as Mattermost, whose parser is a fork of this one
   no_mention(source);
   const words = (tokens) => tokens.map((token) => {
     if (token.type === "space") return "\n\n";
-    if (token.type === "link" && token.raw === token.text) return token.text; // a URL, written out
+    if (token.type === "link" && token.raw === unescaped(token.text)) return token.text; // a URL, written out
     if (token.type === "blockquote") {
       const quote = words(token.tokens);
       return quoted(unescaped(quote)) && `\n${quote}\n`;
@@ -322,10 +322,10 @@ const mentioned = {
   slack: (m) => block_cut(m.blocks, m.blocks[1]?.text?.type === "mrkdwn" && m.blocks[1].text, "<@(\\w+)>"),
   teams(m) {
     const card = m.attachments[0].content, names = block_cut(card.body, card.body[1]?.type === "TextBlock" && card.body[1], "<at>([^<]+)</at>");
-    claim(same((card.msteams?.entities || []).map((e) => [e.text, e.mentioned.id]), names.map((name) => [`<at>${name}</at>`, name])),
-          "the entities are not the mentions");
+    const entities = card.msteams?.entities || [];
+    claim(same(entities.map((e) => [e.text, e.mentioned.name]), names.map((name) => [`<at>${name}</at>`, name])), "the entities are not the mentions");
     delete card.msteams;
-    return names;
+    return entities.map((e) => e.mentioned.id);
   },
   mattermost: (m) => mentions_cut(m, "text", "@([-\\w.]+)"),
   "google-chat": (m) => mentions_cut(m, "text", "<users/(\\d+)>"),

@@ -416,7 +416,14 @@ static void each_service_says_whom_it_can_mention(void **state UNUSED)
                 { &GOOGLE_CHAT_DRIVER, "cy@example.com", NULL },
                 { &TELEGRAM_DRIVER, "cy_park", "cy_park" },
                 { &TELEGRAM_DRIVER, "cy.park", NULL },
-                { &TELEGRAM_DRIVER, "4711", NULL },
+                { &TELEGRAM_DRIVER, "4711", "4711" },
+                { &TELEGRAM_DRIVER, "-1001234", NULL },
+                { &DISCORD_DRIVER, "9223372036854775807", "9223372036854775807" },
+                { &DISCORD_DRIVER, "9223372036854775808", NULL },
+                { &DISCORD_DRIVER, "104857600123456789012", NULL },
+                { &GOOGLE_CHAT_DRIVER, "104857600123456789012", "104857600123456789012" },
+                { &TEAMS_DRIVER, "87d349ed-44d7-43E1-9a83-5f2406dee5bd", "87d349ed-44d7-43E1-9a83-5f2406dee5bd" },
+                { &TEAMS_DRIVER, "87d349ed-44d7-43e1-9a83-5f2406dee5bx", "cy@example.com" },
                 { &TEAMS_DRIVER, "cpark@corp.example", "cpark@corp.example" },
                 { &TEAMS_DRIVER, "U012AB3CD", "cy@example.com" },
                 { &TEAMS_DRIVER, NULL, "cy@example.com" },
@@ -424,14 +431,42 @@ static void each_service_says_whom_it_can_mention(void **state UNUSED)
         };
         for (size_t i = 0; i < COUNT_OF(rows); i++) {
                 const Person person = { .email = TEXT("cy@example.com"), .chat_name = text_from(rows[i].chat_name) };
-                if (!text_equal(channel_mention(rows[i].type, &person), text_from(rows[i].mentioned)))
+                if (!text_equal(mention_id(rows[i].type->mentions, &person), text_from(rows[i].mentioned)))
                         fail_msg("row %zu", i);
         }
         FOR_EACH_DRIVER(type)
         {
-                assert_true(!type->can_mention == !type->chat_name_help);
-                assert_null(channel_mention(type, &(Person){ 0 }).data);
+                assert_true(!type->mentions || (type->mentions->chat_name_help && type->mentions->per_message > 0));
+                assert_null(mention_id(type->mentions, &(Person){ 0 }).data);
         }
+}
+
+/* Returns the post for a group of eight. The first two have the same name. */
+static const char *group_post(const ChannelDriver *type, const char *chat_name_end)
+{
+        static const char *const NAMES[] = { "Al <B>", "Al <B>", "Cy", "Di", "Ed", "Flo", "Gus", "Hal" };
+        const Person **peers = arena_array(arena, const Person *, COUNT_OF(NAMES));
+        for (size_t i = 0; i < COUNT_OF(NAMES); i++) {
+                Person *peer = arena_new_of(arena, Person);
+                peer->name = text_from(NAMES[i]);
+                peer->chat_name = arena_textf(arena, "%zu%s", i + 1, chat_name_end);
+                peers[i] = peer;
+        }
+        DeliverySample *s = sample_to(type);
+        s->channel.is_team = true;
+        s->about.peers = peers;
+        s->about.peer_count = COUNT_OF(NAMES);
+        return receiver_body(&s->delivery, SAMPLE_NOW, arena).data;
+}
+
+static void each_service_writes_mentions_up_to_its_limit(void **state UNUSED)
+{
+        const char *telegram = group_post(&TELEGRAM_DRIVER, "00"), *teams = group_post(&TEAMS_DRIVER, "@example.com");
+        assert_non_null(strstr(telegram, "<a href=\\\"tg://user?id=100\\\">Al &lt;B&gt;</a> "));
+        assert_non_null(strstr(telegram, "id=500"));
+        assert_null(strstr(telegram, "id=600"));
+        assert_non_null(strstr(teams, "<at>Al \u2039B\u203a</at> <at>2@example.com</at> <at>Cy</at>"));
+        assert_non_null(strstr(teams, "\"<at>Hal</at>\",\"mentioned\":{\"id\":\"8@example.com\",\"name\":\"Hal\"}"));
 }
 
 static void a_test_has_a_link_like_an_alert(void **state UNUSED)
@@ -682,6 +717,7 @@ int main(void)
                 TEST(google_chat_gets_a_new_post_each_time),
                 TEST(ntfy_gets_no_more_json_than_it_reads),
                 TEST(each_service_says_whom_it_can_mention),
+                TEST(each_service_writes_mentions_up_to_its_limit),
                 TEST(with_an_inbox_every_chat_names_the_reply_address_and_no_command),
                 TEST(pagerduty_ends_the_incident_with_the_case),
                 TEST(ntfy_is_as_urgent_as_the_case),

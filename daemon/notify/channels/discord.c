@@ -28,12 +28,26 @@ static const Receiver RECEIVER = {
         .refusals = "Cannot send an empty message|Invalid Form Body|You are being rate limited.",
 };
 
+/* Discord rejects the whole message if an ID in allowed_mentions exceeds 2^63 - 1. */
+static bool is_user_id(Text id)
+{
+        const Text largest = TEXT("9223372036854775807");
+        const bool fits = id.len < largest.len || (id.len == largest.len && text_compare(id, largest) <= 0);
+        return chat_name_is_number(id) && fits;
+}
+
+static const MentionRules MENTIONS = {
+        .is_valid_id = is_user_id,
+        .chat_name_help =
+                "the numeric user ID (turn on Developer Mode, right-click the person, and choose Copy User ID)",
+        .per_message = 50, /* well within the 2,000 characters of `content` */
+};
+
 const ChannelDriver DISCORD_DRIVER = {
         .type = "discord",
         .options = "url",
         .check = channel_url_read,
         SENT_AS(RECEIVER),
-        .can_mention = chat_name_is_number,
-        .chat_name_help = "the numeric user ID (turn on Developer Mode, right-click the person, Copy User ID)",
+        .mentions = &MENTIONS,
         .has_full_layout = true,
 };

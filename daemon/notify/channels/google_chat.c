@@ -27,13 +27,18 @@ static const Receiver RECEIVER = {
         .yes = "{",
 };
 
+static const MentionRules MENTIONS = {
+        .is_valid_id = chat_name_is_number,
+        .chat_name_help = "the numeric user ID (the person's id in Google Workspace's Directory API)",
+        .per_message = 50, /* Google documents no limit; this leaves room for the card. */
+};
+
 const ChannelDriver GOOGLE_CHAT_DRIVER = {
         .type = "google-chat",
         .options = "url",
         .check = channel_url_read,
         SENT_AS(RECEIVER),
-        .can_mention = chat_name_is_number,
-        .chat_name_help = "the numeric user ID (the person's id in Google Workspace's Directory API)",
+        .mentions = &MENTIONS,
         .has_full_layout = true,
         .pace_ms = 1000,
 };

@@ -48,14 +48,19 @@ static bool is_user_name(Text name)
         return name.len > 0 && text_is_word(name, "._-");
 }
 
+static const MentionRules MENTIONS = {
+        .is_valid_id = is_user_name,
+        .chat_name_help = "the username, such as ana.lima (shown after the @ in the person's profile)",
+        .per_message = 50, /* Mattermost has no limit; this leaves room for the title. */
+};
+
 const ChannelDriver MATTERMOST_DRIVER = {
         .type = "mattermost",
         .options = "url|buttons|direct",
         .check = mattermost_settings_read,
         .warn = mattermost_warn,
         SENT_AS(RECEIVER),
-        .can_mention = is_user_name,
-        .chat_name_help = "the user name, such as ana.lima (shown after the @ in the person's profile)",
+        .mentions = &MENTIONS,
         .has_full_layout = true,
         .replies = REPLIES_BY_CALLBACK,
         .has_mailto_links = true,

@@ -288,13 +288,33 @@ bool chat_name_is_number(Text chat_name)
         return digits > 0 && digits == chat_name.len;
 }
 
-static Text mentions_make(const char *template, TextList names, Text separator, Arena *arena)
+static Text mention_make(const Receiver *r, const char *template, Mention mention, Arena *arena)
+{
+        const Text values[HOLE_MAX] = {
+                [HOLE_TO] = json_inside(arena, mention.id),
+                [HOLE_LABEL] = json_inside(arena, escaped(r, mention.name, arena)),
+                [HOLE_NAME] = json_inside(arena, sink_inert(arena, mention.name)),
+        };
+        return template_fill(template, values, arena);
+}
+
+static Text mentions_make(const Receiver *r, MentionList mentions, Arena *arena)
 {
         Buffer b = buffer_in(arena);
-        for (size_t i = 0; template && i < names.count; i++) {
-                const Text values[HOLE_MAX] = { [HOLE_TO] = json_inside(arena, names.texts[i]) };
-                buffer_put(&b, i > 0 ? separator : TEXT(""));
-                buffer_put(&b, template_fill(template, values, arena));
+        for (size_t i = 0; i < mentions.count; i++) {
+                const bool is_by_number = r->mention_by_number && chat_name_is_number(mentions.items[i].id);
+                buffer_put(&b, i > 0 ? TEXT(" ") : TEXT(""));
+                buffer_put(&b, mention_make(r, is_by_number ? r->mention_by_number : r->mention, mentions.items[i], arena));
+        }
+        return buffer_text(&b);
+}
+
+static Text mentioned_make(const Receiver *r, MentionList mentions, Arena *arena)
+{
+        Buffer b = buffer_in(arena);
+        for (size_t i = 0; r->mentioned && i < mentions.count; i++) {
+                buffer_put(&b, i > 0 ? TEXT(",") : TEXT(""));
+                buffer_put(&b, mention_make(r, r->mentioned, mentions.items[i], arena));
         }
         return buffer_text(&b);
 }
@@ -303,7 +323,7 @@ static Text render(const Receiver *r, const Delivery *d, const Wording *wording,
                    Arena *arena)
 {
         const Channel *channel = d->about->channel;
-        const TextList names = delivery_mentions(d, arena);
+        const MentionList mentions = delivery_mentions(d, arena);
         char id[ID_TEXT_BYTES], key[ID_TEXT_BYTES];
         const Receiver inert = { .escape = sink_inert, .limits = r->limits }; /* measures the title at its longest */
         Text title = title_of(wording), text = part_cut(r, wording->body, text_max, arena);
@@ -313,8 +333,8 @@ static Text render(const Receiver *r, const Delivery *d, const Wording *wording,
                 [HOLE_TEXT] = text_make(r, d, wording, text, arena),
                 [HOLE_FACTS] = r->table.is_apart && !layout_has_sections(&wording->table) ? rows_make(r, d, wording->table.rows, wording->table.count, arena) : TEXT_NONE,
                 [HOLE_INERT] = json_inside(arena, sink_title(arena, part_cut(&inert, title, r->limits.title, arena))),
-                [HOLE_MENTIONS] = mentions_make(r->mention, names, TEXT(" "), arena),
-                [HOLE_MENTIONED] = mentions_make(r->mentioned, names, TEXT(","), arena),
+                [HOLE_MENTIONS] = mentions_make(r, mentions, arena),
+                [HOLE_MENTIONED] = mentioned_make(r, mentions, arena),
                 [HOLE_COMMENT] = json_inside(arena, escaped(r, wording->comment, arena)),
                 [HOLE_SMALL] = json_inside(arena, part_make(r, small_print, r->limits.small, arena)),
                 [HOLE_FOOT] = json_inside(arena, part_escape(r, sink_plain, small_print, r->limits.small, arena)),
@@ -337,7 +357,7 @@ static Text render(const Receiver *r, const Delivery *d, const Wording *wording,
 /* Telegram counts the mentions as text, and like Slack not the addresses of a summary's links. */
 static size_t text_room(const Receiver *r, const Delivery *d, const FactTable *table, Arena *arena)
 {
-        size_t room = r->limits.text - MIN_OF(mentions_make(r->mention, delivery_mentions(d, arena), TEXT(" "), arena).len, r->limits.text / 2);
+        size_t room = r->limits.text - MIN_OF(mentions_make(r, delivery_mentions(d, arena), arena).len, r->limits.text / 2);
         for (size_t i = 0; r->summary.has_free_links && layout_has_sections(table) && i < table->count; i++)
                 room += table->rows[i].url.len;
         return room;

@@ -38,9 +38,6 @@ static const char HEADING[] = "{\"type\":\"section\",\"text\":{\"type\":\"mrkdwn
 static const char ENTRY[] = "{\"type\":\"section\",\"text\":{\"type\":\"mrkdwn\",\"verbatim\":true,\"text\":\""
                             "{{#link}}<{{href}}|{{name}}>{{/link}}{{^link}}{{name}}{{/link}}\\n{{inert}}\"}}";
 
-static const char MEMBER_ID_HELP[] =
-        "the member ID, such as U012AB3CD, not the @name (in the person's profile: the three dots, Copy member ID)";
-
 static bool is_member_id(Text name)
 {
         bool is_id = name.len >= 9 && strchr("UW", name.data[0]);
@@ -48,6 +45,13 @@ static bool is_member_id(Text name)
                 is_id &= char_is_digit(name.data[i]) || (name.data[i] >= 'A' && name.data[i] <= 'Z');
         return is_id;
 }
+
+static const MentionRules MENTIONS = {
+        .is_valid_id = is_member_id,
+        .chat_name_help = "the member ID, such as U012AB3CD (open the profile, click the three dots, and choose "
+                          "Copy member ID)",
+        .per_message = 50, /* well within the 3,000 characters of a section */
+};
 
 #define BLOCK_KIT                                                                      \
         .body = BODY, .line = LINE, .quote = { QUOTE, .escape = quoted_line_escape },  \
@@ -72,8 +76,7 @@ const ChannelDriver SLACK_DRIVER = {
         .options = "url",
         .check = channel_url_read,
         SENT_AS(INCOMING_WEBHOOK),
-        .can_mention = is_member_id,
-        .chat_name_help = MEMBER_ID_HELP,
+        .mentions = &MENTIONS,
         .has_full_layout = true,
         .has_mailto_links = true,
         .pace_ms = 1000,
@@ -148,8 +151,7 @@ const ChannelDriver SLACK_APP_DRIVER = {
         .options = "url|token|room|app_token|signing_secret",
         .check = app_settings_read,
         SENT_AS(APP),
-        .can_mention = is_member_id,
-        .chat_name_help = MEMBER_ID_HELP,
+        .mentions = &MENTIONS,
         .has_full_layout = true,
         .lookup = user_lookup_prepare,
         .read_lookup = user_id_parse,

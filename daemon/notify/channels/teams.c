@@ -36,9 +36,9 @@ static const Receiver RECEIVER = {
                      "{\"type\":\"TextBlock\",\"wrap\":true,"
                      "\"text\":\"{{#link}}[{{label}}]({{link}}){{/link}}{{^link}}{{label}}{{/link}}\"}," RUN_BEGIN(
                              "None") "{{line}}" RUN_END },
-        .mention = "<at>{{to}}</at>",
-        .mentioned = "{\"type\":\"mention\",\"text\":\"<at>{{to}}</"
-                     "at>\",\"mentioned\":{\"id\":\"{{to}}\",\"name\":\"{{to}}\"}}",
+        .mention = "<at>{{name}}</at>",
+        .mentioned = "{\"type\":\"mention\",\"text\":\"<at>{{name}}</at>\","
+                     "\"mentioned\":{\"id\":\"{{to}}\",\"name\":\"{{name}}\"}}",
         /* Replies are Markdown links, because Action.OpenUrl may refuse a mailto: URL. */
         .reply = "{\"type\":\"TextBlock\",\"wrap\":true,\"text\":\"[{{label}}]({{link}})\"}",
         .is_to_email = true,
@@ -60,15 +60,40 @@ static void teams_warn(const Config *config, const Setting *group, const char *p
         }
 }
 
+static bool is_object_id(Text id)
+{
+        static const char FORM[] = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
+        if (id.len != strlen(FORM))
+                return false;
+        for (size_t i = 0; i < id.len; i++) {
+                const char c = char_lower(id.data[i]);
+                const bool is_hexadecimal = char_is_digit(c) || (c >= 'a' && c <= 'f');
+                if (FORM[i] == '-' ? c != '-' : !is_hexadecimal)
+                        return false;
+        }
+        return true;
+}
+
+static bool is_sign_in_address_or_object_id(Text id)
+{
+        return sink_mail_address_is_valid(id) || is_object_id(id);
+}
+
+static const MentionRules MENTIONS = {
+        .is_valid_id = is_sign_in_address_or_object_id,
+        .chat_name_help = "the Microsoft 365 sign-in address or the Entra object ID, if the person does not sign in "
+                          "with their email address",
+        .per_message = 50, /* about half of the 28 kB that a card may have */
+        .by_email = true,
+};
+
 const ChannelDriver TEAMS_DRIVER = {
         .type = "teams",
         .options = "url|oauth",
         .check = channel_url_read,
         .warn = teams_warn,
         SENT_AS(RECEIVER),
-        .can_mention = sink_mail_address_is_valid,
-        .chat_name_help = "the Microsoft 365 sign-in address (user principal name), if it is not the person's email",
-        .mentions_by_email = true,
+        .mentions = &MENTIONS,
         .has_full_layout = true,
         .routes_by_recipient = true,
         .url_help = "In the channel's menu, choose Workflows and the template \"Send webhook alerts to a channel\".\n"

@@ -23,6 +23,7 @@ static const Receiver RECEIVER = {
                      "{{line}}",
                      .has_free_links = true },
         .mention = "@{{to}}",
+        .mention_by_number = "<a href=\\\"tg://user?id={{to}}\\\">{{label}}</a>",
         .button = "[{\"text\":\"{{label}}\",\"callback_data\":\"{{link}}\"}]",
         .change = "editMessageText",
         .receipt = "\"message_id\":",
@@ -58,20 +59,30 @@ static const char *telegram_probe_prepare(const Channel *channel, Exchange *x)
         return NULL;
 }
 
-/* Returns whether the name can be mentioned. A dot or a hyphen would end the mention, and a numeric chat ID is not a
- * user name. */
-static bool is_user_name(Text name)
+/* Accepts a numeric user ID, which has at most 52 bits, or a username. A dot or a hyphen would end the mention. */
+static bool is_user_id_or_name(Text id)
 {
-        return name.len > 0 && char_is_letter(name.data[0]) && text_is_word(name, "_");
+        enum {
+                USER_ID_DIGITS_MAX = 16
+        };
+        if (chat_name_is_number(id))
+                return id.len <= USER_ID_DIGITS_MAX;
+        return id.len > 0 && char_is_letter(id.data[0]) && text_is_word(id, "_");
 }
+
+static const MentionRules MENTIONS = {
+        .is_valid_id = is_user_id_or_name,
+        .chat_name_help = "the username, such as ana_lima (shown after the @ in the person's profile), or the numeric "
+                          "user ID",
+        .per_message = 5, /* Telegram accepts more, but notifies only the first five. */
+};
 
 const ChannelDriver TELEGRAM_DRIVER = {
         .type = "telegram",
         .options = "url|to|buttons",
         .check = telegram_settings_read,
         SENT_AS(RECEIVER),
-        .can_mention = is_user_name,
-        .chat_name_help = "the user name, such as ana_lima (shown after the @ in the person's profile)",
+        .mentions = &MENTIONS,
         .has_full_layout = true,
         .probe = telegram_probe_prepare,
         .replies = REPLIES_BY_POLLING,

@@ -136,6 +136,7 @@ static void own_values_put(const Delivery *d, Arena *arena, Text *values)
                 const Text phone = values[BODY_READER_PHONE] = phone_dialled(arena, about->reader->phone);
                 values[BODY_READER_PHONE_DIGITS] = text_starts(phone, TEXT("+")) ? text_from_offset(phone, 1) : phone;
                 values[BODY_READER_EMAIL] = about->reader->email;
+                values[BODY_READER_CHAT_NAME] = about->reader->chat_name;
         }
 }
 
@@ -488,6 +489,18 @@ static MustacheUse name_use(const Channel *channel, size_t name)
         return use;
 }
 
+static bool is_present(Text id)
+{
+        return id.len > 0;
+}
+
+/* For a body that uses {{reader_chat_name}}. Only its author knows which IDs the receiver accepts. */
+static const MentionRules READER_MENTION = {
+        .is_valid_id = is_present,
+        .chat_name_help = "the person's ID in the chat service, such as @ana:example.com for Matrix",
+        .per_message = 1,
+};
+
 static void webhook_check(Loader *l, Setting *group, Channel *channel)
 {
         const Setting *secret = setting_get(group, "secret"), *token = setting_child(group, "token");
@@ -505,6 +518,8 @@ static void webhook_check(Loader *l, Setting *group, Channel *channel)
         channel->needs_phone = name_use(channel, BODY_READER_PHONE) == MUSTACHE_INSERTED ||
                                name_use(channel, BODY_READER_PHONE_DIGITS) == MUSTACHE_INSERTED;
         channel->needs_email = name_use(channel, BODY_READER_EMAIL) == MUSTACHE_INSERTED;
+        if (name_use(channel, BODY_READER_CHAT_NAME) == MUSTACHE_INSERTED)
+                channel->mentions = &READER_MENTION;
         if (!token && name_use(channel, BODY_TOKEN) != MUSTACHE_UNUSED)
                 setting_error(l, group, "token is missing, which its body or url names");
         channel_headers_read(l, group, channel);

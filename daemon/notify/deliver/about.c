@@ -228,25 +228,40 @@ bool delivery_is_to_group(const Delivery *d)
         return d->about->c && d->why == RECIPIENT_OWNER && d->about->c->owner_is_group;
 }
 
-TextList delivery_mentions(const Delivery *d, Arena *arena)
+/* Appends the person unless they are there already or cannot be mentioned. Returns the new count. */
+static size_t mention_add(const MentionRules *rules, const Person *person, Arena *arena, Mention *mentions, size_t count)
 {
         enum {
-                MENTIONS_MAX = 50 /* Telegram notifies no more, and Discord has room for few more */
+                NAME_CHARACTERS = 40
         };
+        const Text id = mention_id(rules, person);
+        if (!id.data || count == rules->per_message)
+                return count;
+        Text name = grapheme_excerpt(arena, party_name((Party){ person }), NAME_CHARACTERS);
+        for (size_t i = 0; i < count; i++) {
+                if (text_equal(mentions[i].id, id))
+                        return count;
+                if (text_equal(mentions[i].name, name)) /* Teams finds a mention by its text. */
+                        name = id;
+        }
+        mentions[count] = (Mention){ id, name };
+        return count + 1;
+}
+
+MentionList delivery_mentions(const Delivery *d, Arena *arena)
+{
         const About *about = d->about;
-        if (!about->channel->is_team || !about->reader)
-                return (TextList){ 0 };
-        Text *names = arena_array(arena, Text, MENTIONS_MAX);
-        names[0] = channel_mention(about->channel->driver, about->reader);
-        size_t count = names[0].data != NULL;
+        const MentionRules *rules = channel_mention_rules(about->channel);
+        if (!rules || !about->channel->is_team || !about->reader)
+                return (MentionList){ 0 };
+        Mention *mentions = arena_array(arena, Mention, rules->per_message);
+        size_t count = mention_add(rules, about->reader, arena, mentions, 0);
         for (size_t i = 0; i < (about->list ? about->list->shown_count : 1); i++) {
                 const About *entry = about->list ? about->list->shown[i]->about : about;
-                for (size_t j = 0; j < entry->peer_count && count < MENTIONS_MAX; j++) {
-                        names[count] = channel_mention(about->channel->driver, entry->peers[j]);
-                        count += names[count].data && !text_is_among(names[count], names, count);
-                }
+                for (size_t j = 0; j < entry->peer_count; j++)
+                        count = mention_add(rules, entry->peers[j], arena, mentions, count);
         }
-        return (TextList){ names, count };
+        return (MentionList){ mentions, count };
 }
 
 Hold delivery_hold(const Delivery *d)
@@ -430,13 +445,13 @@ static Text team_title(const Delivery *d, Text title, Arena *arena)
 /* For the administrator, who has to check the result by eye: no service reports a mention that reached nobody. */
 static Text mention_test_note(const About *about, Arena *arena)
 {
-        const ChannelDriver *driver = about->channel->driver;
+        const MentionRules *rules = channel_mention_rules(about->channel);
         const Text name = party_name((Party){ about->reader });
         return arena_textf(arena,
-                           channel_mention(driver, about->reader).data
+                           mention_id(rules, about->reader).data
                                    ? "This message should mention and notify " TEXT_F ". If not, set chat_name in people.csv to %s."
                                    : "Messages here cannot mention " TEXT_F ", who may miss them. Set chat_name in people.csv to %s.",
-                           TEXT_ARG(name), driver->chat_name_help);
+                           TEXT_ARG(name), rules->chat_name_help);
 }
 
 Wording delivery_wording(const Delivery *d, WallTime now, Arena *arena)
@@ -454,7 +469,7 @@ Wording delivery_wording(const Delivery *d, WallTime now, Arena *arena)
                 facts.note = d->about->digest->head;
                 facts.lines = d->about->digest->text;
         }
-        if (d->message == MESSAGE_TEST && d->about->channel->is_team && d->about->reader && d->about->channel->driver->can_mention)
+        if (d->message == MESSAGE_TEST && d->about->channel->is_team && d->about->reader && channel_mention_rules(d->about->channel))
                 facts.note = mention_test_note(d->about, arena);
         Wording wording = wording_make(&facts, template_of(d), arena);
         if (entries.count > 0 && facts.has_full_layout) {

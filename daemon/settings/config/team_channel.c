@@ -7,12 +7,19 @@ enum {
         CHAT_NAME_BYTES_MAX = 80,
 };
 
-Text channel_mention(const ChannelDriver *driver, const Person *person)
+const MentionRules *channel_mention_rules(const Channel *channel)
 {
-        const Text names[] = { person->chat_name, driver->mentions_by_email ? person->email : TEXT_NONE };
-        for (size_t i = 0; driver->can_mention && i < COUNT_OF(names); i++)
-                if (names[i].len <= CHAT_NAME_BYTES_MAX && driver->can_mention(names[i]))
-                        return names[i];
+        return channel->mentions ?: channel->driver->mentions;
+}
+
+Text mention_id(const MentionRules *rules, const Person *person)
+{
+        if (!rules)
+                return TEXT_NONE;
+        const Text ids[] = { person->chat_name, rules->by_email ? person->email : TEXT_NONE };
+        for (size_t i = 0; i < COUNT_OF(ids); i++)
+                if (ids[i].len <= CHAT_NAME_BYTES_MAX && rules->is_valid_id(ids[i]))
+                        return ids[i];
         return TEXT_NONE;
 }
 
@@ -150,24 +157,78 @@ static void names_write(const char *lead, const NoticeNames *list, const char *e
                 buffer_put(b, text_from(end));
 }
 
-/* Chat services notify only of mentions by default, so an escalation without one may go unseen. */
-static void missing_mention_warning_write(const Config *config, const Setting *group, WallTime now, Buffer *b)
+static void channel_line_begin(const Setting *group, const char *level, Buffer *b)
+{
+        buffer_putf(b, TEXT_F ":%u: %s: in channel \"" TEXT_F "\": ", TEXT_ARG(group->file), group->line, level,
+                    TEXT_ARG(setting_text(group, "name")));
+}
+
+static void invalid_ids_warn(const Config *config, const Setting *group, WallTime now, Buffer *b)
 {
         const Channel *channel = channel_of(config, group);
+        const MentionRules *rules = channel_mention_rules(channel);
         NoticeNames people = { 0 };
         for (size_t i = 0; i < config->roster.person_count; i++) {
                 const Person *person = &config->roster.persons[i];
                 if (wall_before(now, person->until) && channel_is_listed_by_person(channel, person) &&
-                    !channel_mention(channel->driver, person).data)
+                    !mention_id(rules, person).data)
                         name_add(&people, person->id);
         }
         if (people.count == 0)
                 return;
-        buffer_putf(b, TEXT_F ":%u: warning: in channel \"" TEXT_F "\": ", TEXT_ARG(group->file), group->line,
-                    TEXT_ARG(channel->name));
+        channel_line_begin(group, "warning", b);
         names_write("cannot mention ", &people, "", b);
-        buffer_putf(b, ", who may miss their messages; set chat_name in people.csv to %s\n",
-                    channel->driver->chat_name_help);
+        buffer_putf(b, ", who may miss their messages; set chat_name in people.csv to %s\n", rules->chat_name_help);
+}
+
+static size_t mentioned_members_count(const Config *config, const Channel *channel, const Group *team, WallTime now)
+{
+        size_t count = 0;
+        for (size_t i = 0; i < team->member_count; i++) {
+                const Person *person = roster_person(&config->roster, team->members[i], now);
+                if (channel_is_listed_by_person(channel, person) &&
+                    mention_id(channel_mention_rules(channel), person).data)
+                        count++;
+        }
+        return count;
+}
+
+/* A group whose members claim their cases gets one message for all of them. */
+static void large_groups_warn(const Config *config, const Setting *group, WallTime now, Buffer *b)
+{
+        const Channel *channel = channel_of(config, group);
+        const size_t limit = channel_mention_rules(channel)->per_message;
+        for (size_t i = 0; i < config->roster.group_count; i++) {
+                const Group *team = &config->roster.groups[i];
+                const size_t count = mentioned_members_count(config, channel, team, now);
+                if (team->sharing != SHARING_CLAIM || count <= limit)
+                        continue;
+                channel_line_begin(group, "warning", b);
+                buffer_putf(b,
+                            "a message can mention only %zu of the %zu members of group \"" TEXT_F "\", so the others "
+                            "may miss its cases; split the group, or set assign in groups.csv to round-robin\n",
+                            limit, count, TEXT_ARG(team->id));
+        }
+}
+
+/* Chat services notify only of mentions by default, so an escalation without one may go unseen. */
+static void mention_warnings_write(const Config *config, const Setting *group, WallTime now, Buffer *b)
+{
+        const Channel *channel = channel_of(config, group);
+        if (channel_mention_rules(channel)) {
+                invalid_ids_warn(config, group, now, b);
+                large_groups_warn(config, group, now, b);
+        } else if (channel->driver->is_system) {
+                channel_line_begin(group, "warning", b);
+                buffer_put_literal(b, "cannot mention anybody, so people may miss their messages; use "
+                                      "{{reader_chat_name}} in the channel's body template\n");
+        } else {
+                channel_line_begin(group, "notice", b);
+                buffer_putf(b,
+                            "cannot mention anybody, because %s has no mentions; all subscribers are notified "
+                            "of every message\n",
+                            channel->driver->type);
+        }
 }
 
 void team_warnings_write(const Config *config, WallTime now, Buffer *b)
@@ -183,8 +244,8 @@ void team_warnings_write(const Config *config, WallTime now, Buffer *b)
                                            "messages name no recipient%s; add team = true\n",
                                     TEXT_ARG(group->file), group->line, TEXT_ARG(channel->name),
                                     has_credentials ? " and let any reader act as that person" : "");
-                if (channel->is_team && channel->driver->can_mention)
-                        missing_mention_warning_write(config, group, now, b);
+                if (channel->is_team)
+                        mention_warnings_write(config, group, now, b);
                 if (readers == 1 && config->defaults.detects_team_channels && has_credentials)
                         name_add(&single, channel->name);
         }

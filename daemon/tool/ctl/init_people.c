@@ -159,28 +159,27 @@ bool init_people_ask(InitPrompt *p, const Config *config, InitAnswers *a)
 /* ---- Mentions ---- */
 
 /* Gets one person's chat ID, which may be empty, from its flag or the terminal. `role` is "rep" or "manager". */
-static bool chat_name_ask(InitPrompt *p, const ChannelDriver *driver, const char *role, Text given, Text *ret)
+static bool chat_name_ask(InitPrompt *p, const MentionRules *rules, const char *role, Text given, Text *ret)
 {
         const char *prompt = arena_textf(p->q->arena, "Chat ID of the %s, or press Enter to skip", role).data;
         *ret = given.data ? given : TEXT("");
         for (;;) {
-                if (!given.data && p->is_interactive && !driver->mentions_by_email &&
-                    !prompt_line(p, prompt, TEXT(""), ret))
+                if (!given.data && p->is_interactive && !rules->by_email && !prompt_line(p, prompt, TEXT(""), ret))
                         return false;
                 (void)text_scan(ret, "@");
-                if (ret->len == 0 || channel_mention(driver, &(Person){ .chat_name = *ret }).data)
+                if (ret->len == 0 || mention_id(rules, &(Person){ .chat_name = *ret }).data)
                         return true;
                 if (given.data)
-                        return request_fail(p->q, ERROR_USAGE, "--%s-chat-name takes %s", role, driver->chat_name_help);
-                fprintf(stderr, "Please enter %s.\n", driver->chat_name_help);
+                        return request_fail(p->q, ERROR_USAGE, "--%s-chat-name takes %s", role, rules->chat_name_help);
+                fprintf(stderr, "Please enter %s.\n", rules->chat_name_help);
         }
 }
 
 bool init_chat_names_ask(InitPrompt *p, InitAnswers *a)
 {
-        const ChannelDriver *driver = a->http.driver;
+        const MentionRules *rules = a->http.driver ? a->http.driver->mentions : NULL;
         const Text rep = p->args->rep_chat_name, manager = p->args->manager_chat_name;
-        const bool has_mentions = driver && driver->can_mention;
+        const bool has_mentions = rules != NULL;
         const bool has_chat_name_flag = rep.data || manager.data;
         if (has_chat_name_flag && (!has_mentions || a->people.data))
                 return request_fail(p->q, ERROR_USAGE, "--rep-chat-name and --manager-chat-name %s",
@@ -189,13 +188,13 @@ bool init_chat_names_ask(InitPrompt *p, InitAnswers *a)
         if (!has_mentions)
                 return true;
         if (a->people.data)
-                return driver->mentions_by_email || init_chat_column_ask(p, a, driver->chat_name_help);
-        if (p->is_interactive && !driver->mentions_by_email && !(rep.data && manager.data))
+                return rules->by_email || init_chat_column_ask(p, a, rules->chat_name_help);
+        if (p->is_interactive && !rules->by_email && !(rep.data && manager.data))
                 fprintf(stderr,
                         "People may miss a message that does not mention them. A mention needs their chat ID:\n%s.\n",
-                        driver->chat_name_help);
-        return chat_name_ask(p, driver, "rep", rep, &a->rep_chat_name) &&
-               chat_name_ask(p, driver, "manager", manager, &a->manager_chat_name);
+                        rules->chat_name_help);
+        return chat_name_ask(p, rules, "rep", rep, &a->rep_chat_name) &&
+               chat_name_ask(p, rules, "manager", manager, &a->manager_chat_name);
 }
 
 /* ---- Checks ---- */

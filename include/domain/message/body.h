@@ -26,6 +26,7 @@
         X(READER_PHONE, "reader_phone", "the recipient's phone number (E.164): `+555155500101`")       \
         X(READER_PHONE_DIGITS, "reader_phone_digits", "the same without `+`")                           \
         X(READER_EMAIL, "reader_email", "the recipient's email address")                                \
+        X(READER_CHAT_NAME, "reader_chat_name", "the recipient's `chat_name`, without a leading `@`")   \
         X(STATE, "state", "`open`, `contacted` or `closed`")                                            \
         X(OPEN, "open", "")                                                                             \
         X(CONTACTED, "contacted", "")                                                                   \

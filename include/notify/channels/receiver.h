@@ -39,7 +39,8 @@ typedef struct Receiver {
                 const char *heading, *entry; /* in the text, in place of a table that has sections; the latter like table.row */
                 bool has_free_links;         /* their addresses do not count towards limits.text */
         } summary;
-        const char *mention;                     /* of the chat name {{to}}, in the text */
+        const char *mention;                     /* in the text, of the ID {{to}} and the person's name, {{name}} or {{label}} */
+        const char *mention_by_number;           /* the same if the ID is a number; NULL: like `mention` */
         const char *mentioned;                   /* the same as an item of a list, where the service wants one too */
         const char *reply;                       /* a mail that is written already; NULL: it shows no link to one */
         const char *button;                      /* to answer with; NULL: it has none */

@@ -77,8 +77,20 @@ void delivery_values(const Delivery *d, WallTime now, Arena *arena, Text *ret_va
 
 /* It goes to every member of the owning group; a team channel gets it once. */
 bool delivery_is_to_group(const Delivery *d);
-/* In a team channel: the chat names of everybody it is for, as far as the service can mention them. */
-TextList delivery_mentions(const Delivery *d, Arena *arena);
+
+typedef struct Mention {
+        Text id;   /* see mention_id() */
+        Text name; /* for a service that needs a text to show; different for each mention of a message */
+} Mention;
+
+typedef struct MentionList {
+        const Mention *items;
+        size_t count;
+} MentionList;
+
+/* In a team channel: everybody the message is for, as far as the service can mention them. */
+MentionList delivery_mentions(const Delivery *d, Arena *arena);
+
 Hold delivery_hold(const Delivery *d);         /* of a list: why its entries have waited */
 Severity delivery_severity(const Delivery *d); /* of its case, or of itself */
 Cover delivery_cover(const Delivery *d);       /* for whom its reader gets it */

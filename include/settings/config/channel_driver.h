@@ -13,6 +13,15 @@ struct Loader;
 struct Reply;
 struct Setting;
 
+/* Whom a message in a team channel can mention. The service's Receiver says how a mention is written. */
+typedef struct MentionRules {
+        bool (*is_valid_id)(Text id); /* false for an empty ID */
+        /* Explains which chat_name the service needs, and where to find it: "the member ID, such as ...". */
+        const char *chat_name_help;
+        size_t per_message; /* The most people that one message can notify. */
+        bool by_email;      /* If a person's chat_name is unusable, their email address can mention them. */
+} MentionRules;
+
 /* How a reader's reply in the channel itself reaches the daemon. */
 typedef enum ReplyRoute {
         REPLIES_NONE,
@@ -57,11 +66,7 @@ typedef struct ChannelDriver {
         /* oauth_scope is a substring that the OAuth scope must contain; NULL if that depends on the host. */
         const char *oauth_scope, *scope_advice;
 
-        /* Mentions in a team channel. Both pointers are NULL if the service has none. */
-        bool (*can_mention)(Text chat_name); /* false for an empty name */
-        /* Explains which chat_name the service needs, and where to find it: "the member ID, such as ...". */
-        const char *chat_name_help;
-        bool mentions_by_email;              /* If a person's chat_name is unusable, their email address can mention them. */
+        const MentionRules *mentions; /* NULL if the service has no mentions. */
 
         /* Capabilities. */
         ReplyRoute replies;

@@ -71,6 +71,7 @@ typedef struct Channel {
         Body body;
         const ReplyRule *replies; /* webhook: the first of them; NULL: the status decides */
         bool needs_email, needs_phone; /* of each reader */
+        const MentionRules *mentions; /* replaces the driver's, for a webhook whose body mentions its reader */
         Text to;                      /* telegram: the chat; ntfy: the topic; slack-app: the room, if it is one */
         Text from_name, from_address; /* email */
         Text user; /* email, webhook */

@@ -16,8 +16,10 @@ bool team_channel_would_be_detected(const Config *config);
 /* Writes the warnings and notices about team channels for `closedloopd -t`, one per line. */
 void team_warnings_write(const Config *config, WallTime now, Buffer *b);
 
-/* Returns the name by which this service can @-mention the person, or an absent text if it cannot. */
-Text channel_mention(const ChannelDriver *driver, const Person *person);
+/* Returns NULL if the channel cannot mention anybody. */
+const MentionRules *channel_mention_rules(const Channel *channel);
+/* Returns the ID by which the person is mentioned, or an absent text if they cannot be. rules may be NULL. */
+Text mention_id(const MentionRules *rules, const Person *person);
 
 /* person may be NULL. */
 bool channel_is_listed_by_person(const Channel *channel, const Person *person);

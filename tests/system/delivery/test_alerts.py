@@ -223,7 +223,7 @@ def test_an_unedited_template_of_an_earlier_release_follows_the_built_in_one(env
 
 def test_a_team_channel_names_and_mentions_only_the_recipient(env: Env):
     mentions = {"slack": ("U012AB3CD", "<@U012AB3CD>"), "mattermost": ("vera.l", "@vera.l "), "discord": ("4711", "<@4711>"),
-                "google-chat": ("4712", "<users/4712>"), "telegram": ("vera_l", "@vera_l "), "teams": ("v@example.com", "<at>v@example.com</at>"),
+                "google-chat": ("4712", "<users/4712>"), "telegram": ("vera_l", "@vera_l "), "teams": ("v@example.com", "<at>Vera Lund</at>"),
                 "slack-app": ("vera", ""), "ntfy": ("vera", "")}
     sent = Company(env, chat_names={kind: name for kind, (name, _) in mentions.items()}).alert("Hello <!channel>")
     for kind, (_, mention) in mentions.items():

@@ -33,11 +33,11 @@ def documented(env: Env, receivers: Receivers) -> dict[str, str]:
 
 def begin(env: Env, receivers: Receivers, **more: Any) -> tuple[Daemon, str]:
     people = [person("ana", "Ana Lima", channels="sms", phone="+55 51 5550 0101", manager="joe"),
-              person("ben", "Ben Okoye", channels="matrix-ben", manager="joe"), *PEOPLE[2:]]
+              person("ben", "Ben Okoye", channels="matrix-ben", chat_name="@ben:example.com", manager="joe"), *PEOPLE[2:]]
     kafka = env.kafka()
     topic = env.topic(kafka)
     settings = env.config(kafka, topic, receivers, documented(env, receivers) | {
-        "people.csv": people, "closedloopd.conf": {"web": page(env)}} | more)
+        "people.csv": [{"chat_name": ""} | row for row in people], "closedloopd.conf": {"web": page(env)}} | more)
     return env.daemon(settings).start(), topic
 
 
@@ -69,8 +69,8 @@ def test_an_sms_gateway_and_matrix_get_what_the_documentation_promises(env: Env)
     assert failed["path"] == matrix["path"] and len(matrix["path"].rpartition("/")[2]) == 36, "Matrix would show it twice"
     assert matrix["method"] == "PUT" and matrix["headers"]["authorization"] == "Bearer hunter2"
     event = json.loads(matrix["body"])
-    assert set(event) == {"msgtype", "m.mentions", "body"} and event["msgtype"] == "m.text" and event["m.mentions"] == {}
-    assert "Zoë" in event["body"] and "Bad part" in event["body"], event
+    assert set(event) == {"msgtype", "m.mentions", "body"} and event["msgtype"] == "m.text" and event["m.mentions"] == {"user_ids": ["@ben:example.com"]}
+    assert 'Zoë & <b>Co</b>="x"' in event["body"] and 'Bad part"},"msgtype":"evil"' in event["body"], event
     assert "hunter2" not in daemon.log.read_text(encoding="utf-8", errors="replace")
     assert daemon.stop() == 0
 

@@ -67,7 +67,7 @@ def test_adaptive_cards_renders_every_card_of_teams(env: Env) -> None:
     refused, *cards = json.loads(run("node", CHECKER / "cards.js", given=json.dumps(given)))
     assert refused["faults"]
     for record, card in zip(sent, cards, strict=True):
-        assert not card["faults"] and CHAT_NAMES["teams"] in card["text"], card
+        assert not card["faults"] and "Vera Lund" in card["text"], card
         assert [[line.replace("\u2060", "") for line in lines] for lines in card["quotes"]] == [re.split("\n+", quote) for quote in record["quotes"]]
         assert not [link for link in card["links"] if "evil" in link]
     [summary] = [card for card in cards if "Your team" in card["text"]]

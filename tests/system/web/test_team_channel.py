@@ -137,6 +137,29 @@ def test_the_check_and_the_test_say_who_cannot_be_mentioned(env: Env) -> None:
     assert "cannot mention" not in team.check()
 
 
+def test_the_check_names_large_groups_and_channels_without_mentions(env: Env) -> None:
+    team = Team(env)
+    team.people = {who: row | {"chat_name": f"{who}_x"} for who, row in team.people.items()}
+    members = list(team.people)[:6]
+    team.room.update(channel(env, team.receivers, CHAT["telegram"], name="room", team=True))
+    for count, assign, is_reported in (6, "", True), (5, "", False), (6, "round-robin", False):
+        team.files["groups.csv"] = [{"group": "desk", "member": who, "assign": assign} for who in members[:count]]
+        said = team.check()
+        assert ('can mention only 5 of the 6 members of group "desk"' in said) == is_reported == ("mention" in said), said
+
+    team.room.clear()
+    team.room.update(channel(env, team.receivers, CHAT["ntfy"], name="room", team=True))
+    assert 'notice: in channel "room": cannot mention anybody' in team.check()
+
+    team.room.update(type="webhook", body="room.mustache")
+    del team.room["to"]
+    team.files["room.mustache"] = '{"body": "{{title}}"}'
+    assert re.search(r'warning: in channel "room": cannot mention anybody.*reader_chat_name', team.check())
+    team.files["room.mustache"] = '{"body": "@{{reader_chat_name}} {{title}}"}'
+    team.people["ben"]["chat_name"] = ""
+    assert 'warning: in channel "room": cannot mention ben, who' in team.check()
+
+
 def test_fields_are_linked_and_the_room_sees_only_those_of_the_alert(env: Env) -> None:
     team = Team(env)
     fields = team.files["sources.d/survey.conf"]["source.fields"]
