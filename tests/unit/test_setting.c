@@ -7,6 +7,7 @@
 #include <errno.h>
 #include <stdlib.h>
 
+#include "config/grammar.h"
 #include "config/setting.h"
 
 #define TEST(subject, claim) static void subject##_##claim(void **state UNUSED)
@@ -59,6 +60,20 @@ TEST(values, keep_their_types_and_lines)
         assert_true(text_is(list->last->text, "z"));
         assert_null(setting_get(root, "nothing"));
         assert_null(setting_text(NULL, "x").data);
+}
+
+/* libconfig 1.7 would read them as octal, so it must not see the zeros. */
+TEST(leading_zeros, are_removed_with_a_warning)
+{
+        char text[] = "a = 010; b = [ -008, 00 ]; c = 09L; d = 0; e = 0x10; f = 00.5; g = \"07\";\n";
+        assert_true(grammar_check(TEXT("x.conf"), text, strlen(text), report));
+        assert_string_equal(text, "a =  10; b = [   -8,  0 ]; c =  9L; d = 0; e = 0x10; f = 00.5; g = \"07\";\n");
+        assert_int_equal(report->count, 4);
+        assert_string_equal(report->problems[0].message.data,
+                            "\"010\" is read as the decimal number 10; remove the leading zero");
+        assert_int_equal(setting_integer(read("keep = 010;"), "keep"), 10);
+        refuse(TEXT("at = 08:00;"), 1);
+        assert_non_null(strstr(report->problems[report->count - 1].message.data, "write \"08:00\""));
 }
 
 /* libconfig would give 1215752191. */
@@ -154,6 +169,7 @@ int main(void)
 {
         const struct CMUnitTest tests[] = {
                 CASE(values_keep_their_types_and_lines),
+                CASE(leading_zeros_are_removed_with_a_warning),
                 CASE(whole_numbers_beyond_32_bits_are_refused_unless_marked),
                 CASE(long_numbers_in_texts_comments_and_names_are_none),
                 CASE(files_that_are_no_text_are_refused_at_the_line),

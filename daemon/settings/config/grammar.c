@@ -174,6 +174,27 @@ static bool is_too_large(Text word)
         return end == word.data + word.len && (number > INT32_MAX || number < -INT32_MAX);
 }
 
+/* libconfig 1.5 reads 010 as ten. Version 1.7 reads it as eight, and rejects 08. So the leading zeros of an integer are
+ * replaced by spaces before libconfig sees them. */
+static void leading_zeros_remove(Grammar *g)
+{
+        const Text word = written(g, g->piece);
+        const size_t sign = word.data[0] == '-' || word.data[0] == '+';
+        const size_t digits = strspn(word.data + sign, "0123456789");
+        const bool is_integer = sign + digits + strspn(word.data + sign + digits, "L") == word.len;
+        if (!is_integer || digits < 2 || word.data[sign] != '0')
+                return;
+        const size_t zeros = MIN_OF(strspn(word.data + sign, "0"), digits - 1);
+        const char *before = shown(g, g->piece);
+        char *start = g->text + g->piece.start;
+        memmove(start + zeros, start, sign);
+        memset(start, ' ', zeros);
+        g->piece.start += zeros;
+        report_warning(g->report, g->file, line_of(g, g->piece.start),
+                       "%s is read as the decimal number " TEXT_F "; remove the leading zero%s", before,
+                       TEXT_ARG(written(g, g->piece)), zeros > 1 ? "s" : "");
+}
+
 /* ---- what is no value ------------------------------------------------------------------------------------------- */
 
 static bool is_in_list(const Grammar *g)
@@ -351,6 +372,15 @@ static void read_name(Grammar *g)
         }
 }
 
+/* Returns whether the current word is a whole value. In hours = 08:00; or to = 0171 555; it only begins a string that
+ * lacks its quotes. */
+static bool word_is_whole_value(const Grammar *g)
+{
+        const char *next = g->text + g->piece.end;
+        next += strspn(next, " \t");
+        return *next != ':' && !char_is_digit(*next);
+}
+
 static void read_value(Grammar *g)
 {
         Text word = written(g, g->piece);
@@ -366,11 +396,14 @@ static void read_value(Grammar *g)
         } else if (g->piece.kind == PIECE_TEXT || (g->piece.kind == PIECE_WORD && (is_flag || is_number(word)))) {
                 g->value = g->piece;
                 g->place = PLACE_AFTER;
-                if (g->piece.kind != PIECE_WORD || is_flag || !is_too_large(word))
+                if (g->piece.kind != PIECE_WORD || is_flag)
                         return;
-                report_error(g->report, g->file, line_of(g, g->piece.start),
-                             "the whole number " TEXT_F " is too large; at most 2147483647, or end it with L",
-                             TEXT_ARG(word));
+                if (is_too_large(word))
+                        report_error(g->report, g->file, line_of(g, g->piece.start),
+                                     "the whole number " TEXT_F " is too large; at most 2147483647, or end it with L",
+                                     TEXT_ARG(word));
+                else if (word_is_whole_value(g))
+                        leading_zeros_remove(g);
         } else {
                 slip_value(g);
         }

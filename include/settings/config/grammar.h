@@ -7,7 +7,7 @@
 #include "files/report.h"
 
 /* text: UTF-8 without a byte 0, and one behind it. Outside of quotes, characters that only look like a space, as web pages have them, become
- * spaces. False after reporting. */
+ * spaces, and so do an integer's leading zeros, with a warning. False after reporting. */
 bool grammar_check(Text file, char *text, size_t len, Report *report);
 
 typedef struct GrammarCounts {
