@@ -8,7 +8,9 @@ typedef struct ProblemRow {
         Text name, subject, item; /* These are the key. The subject and the item, such as a channel's recipient, may be empty. */
         Text kind;                /* the subject's kind: "source", "channel", "host" or "person" */
         Text detail;
-        int32_t level; /* For a hint: the affected records per week when the operators were notified. */
+        /* For a hint: the affected records per week when the operators were notified. For a channel's problem: 1 if it
+         * has replaced the problems of single recipients. */
+        int32_t level;
         WallTime since, notified_at;
         WallTime ended_at; /* unset: it is open */
 } ProblemRow;

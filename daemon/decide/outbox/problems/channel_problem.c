@@ -9,8 +9,11 @@
 #include "store/outbox.h"
 
 #define NOTIFY_EVERY SPAN_HOUR /* the least time between notices of an intermittent failure */
-#define SEVERAL_RECIPIENTS "several recipients are affected, and no message gets through; "
 #define RESEND_NOTICE ". Notifications to staff that have failed meanwhile, and are still needed, are sent again"
+
+enum {
+        LEVEL_WIDENED = 1 /* The level of a problem that has replaced those of single recipients. */
+};
 
 Text outage_duration_text(Arena *arena, Span duration)
 {
@@ -124,7 +127,9 @@ static int problems_widen_to_channel(Txn *tx, const ProblemRow *rows, int count,
 {
         ProblemRow wide = *key;
         wide.item = TEXT("");
-        wide.detail = arena_join(tx->arena, TEXT(SEVERAL_RECIPIENTS), key->detail);
+        wide.level = LEVEL_WIDENED;
+        wide.detail = arena_join(tx->arena, TEXT("several recipients are affected, and no message gets through; "),
+                                 key->detail);
         for (int i = 0; i < count; i++) {
                 if (!is_sign_of_outage(tx, &rows[i], key))
                         continue;
@@ -156,8 +161,7 @@ int channel_problem_begin(Txn *tx, ProblemRow key, bool has_lasted)
                 if (rows[i].item.len > 0 || !text_equal(rows[i].name, key.name) ||
                     !text_equal(rows[i].subject, key.subject))
                         continue;
-                const bool is_widened = text_starts(rows[i].detail, TEXT(SEVERAL_RECIPIENTS));
-                return is_widened ? 0 : problem_narrow_to_recipient(tx, &rows[i], &key);
+                return rows[i].level == LEVEL_WIDENED ? 0 : problem_narrow_to_recipient(tx, &rows[i], &key);
         }
         for (int i = 0; i < count; i++)
                 if (is_sign_of_outage(tx, &rows[i], &key))
