@@ -110,5 +110,6 @@ void funnel_status(const FunnelCounts *counts, JsonWriter *w)
                 responses += i <= FUNNEL_FLAGGED ? counts->of[i] : 0;
         }
         json_field_integer(w, "responses", responses);
+        json_field_integer(w, "readable", responses - counts->of[FUNNEL_UNREADABLE]);
         json_close(w, '}');
 }

@@ -308,7 +308,7 @@ void service_notify(Service *s, const char *state)
         buffer_putf(&b, "%s\nSTATUS=Kafka %s, ", state, KAFKA_HEALTHS[kafka_health(s)].text);
         buffer_put_count(&b, (int64_t)lag.partitions, "partition");
         buffer_put_literal(&b, ", ");
-        buffer_put_count(&b, lag.answers, "response");
+        buffer_put_count(&b, lag.answers, "record");
         buffer_put_literal(&b, " behind; ");
         buffer_put_count(&b, s->overview.counts.cases[CASE_OPEN], "case");
         buffer_putf(&b, " open, %lld overdue; ", (long long)s->overview.counts.overdue);
@@ -438,6 +438,7 @@ static void times_status(Service *s, JsonWriter *w)
         int64_t up = wall_since(clock_wall(), s->started_at).us / 1000000;
         json_members(w, J_TEXT("version", TEXT(CLOSEDLOOP_VERSION)), J_INTEGER("uptime_seconds", up),
                      J_INTEGER("answers_read", feed_figures(s->feed).answers),
+                     J_INTEGER("records_read", feed_figures(s->feed).records),
                      J_INTEGER("memory_limit", memory_limit()), J_TIME("configuration_loaded_at", s->reloaded_at),
                      J_BOOL("last_reload_successful", !s->reload_failed));
 }

@@ -52,7 +52,8 @@ static void a_customer_who_is_never_there_is_noticed_after_twenty_answers(void *
         look(s, 19, VERDICT_CALL, NO_CUSTOMER);
         assert_int_equal(fit.misfit_count, 0);
         look(s, 1, VERDICT_CALL, NO_CUSTOMER);
-        assert_string_equal(wrong(FIELD_CUSTOMER), "customer is not in the message at customer.id; available keys: response_id, submitted_at, customer_id, account, answers");
+        assert_string_equal(wrong(FIELD_CUSTOMER), "customer is not in the message at customer.id");
+        assert_string_equal(fit.misfits[0].keys, "response_id, submitted_at, customer_id, account, answers");
         assert_int_equal(fit.misfit_count, 1);
         look(s, 1, VERDICT_CALL, GOOD);
         assert_null(wrong(FIELD_CUSTOMER));
@@ -107,7 +108,7 @@ static void a_phone_that_is_never_there_is_noticed_later(void **state UNUSED)
         assert_null(wrong(FIELD_PHONE));
         look(s, 1, VERDICT_CALL, GOOD);
         assert_string_equal(wrong(FIELD_PHONE),
-                            "phone is not in the message at customer.phone; available keys: customer.id");
+                            "phone is not in the message at customer.phone");
 }
 
 static void answers_that_cannot_be_judged_are_noticed_with_the_score(void **state UNUSED)

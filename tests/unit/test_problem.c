@@ -223,7 +223,7 @@ static void hints_are_one_summary_a_week_and_are_not_repeated(void **state UNUSE
         days_pass(7);
         instances[1].problem = problem_type(NOTICE_SHARE_CHANGED);
         assert_int_equal(seconds_pass(60), 1);
-        expect_in(last_message, "a mapped field is absent");
+        expect_in(last_message, "closedloopd: a mapped field is missing from recent responses, source \"survey\"\n");
         assert_null(strstr(last_message.data, "is unusual"));
         instances[0].problem = instances[1].problem = NULL;
         assert_int_equal(seconds_pass(60), 0);
@@ -232,7 +232,7 @@ static void hints_are_one_summary_a_week_and_are_not_repeated(void **state UNUSE
         assert_int_equal(seconds_pass(60), 0);
 }
 
-static void a_summary_begins_with_its_first_hint(void **state UNUSED)
+static void a_summary_counts_and_lists_its_hints(void **state UNUSED)
 {
         instances[0].problem = problem_type(NOTICE_WEBHOOK_STRAYS);
         assert_int_equal(seconds_pass(60), 1);
@@ -242,7 +242,28 @@ static void a_summary_begins_with_its_first_hint(void **state UNUSED)
         days_pass(7);
         instances[0].problem = problem_type(NOTICE_WEBHOOK_STRAYS);
         assert_int_equal(seconds_pass(60), 1);
-        expect_in(last_message, "closedloopd: \"survey\": the detail (and 1 more)\n");
+        expect_in(last_message, "closedloopd: 2 new hints to check\n1. ");
+        expect_in(last_message, ", source \"survey\": the detail\n\n2. ");
+}
+
+static void subject_expect_whole_and_short(const ProblemType *type, bool is_over)
+{
+        const Text detail = TEXT("the receiver says, at great length: this is wrong; and so is that. Try again later");
+        const ProblemRow row = problem_row(type->notice, "source", TEXT("customer-satisfaction"), detail);
+        const Text note = problem_message(&row, is_over, stage.arena);
+        const size_t length = strcspn(note.data, "\n");
+        assert_in_range(length, 1, 78 - strlen("closedloopd: "));
+        expect_in(arena_text(stage.arena, (Text){ note.data, length }), notice_row(type->notice)->subject);
+        expect_in(note, detail.data);
+}
+
+static void every_problem_has_a_short_subject(void **state UNUSED)
+{
+        for (const ProblemType *type = PROBLEM_TYPES; type->name; type++) {
+                subject_expect_whole_and_short(type, false);
+                if (type->kind == KIND_PROBLEM)
+                        subject_expect_whole_and_short(type, true);
+        }
 }
 
 static void short_problems_pauses_and_restarts_are_no_news(void **state UNUSED)
@@ -279,7 +300,8 @@ int main(void)
                 TEST(each_subject_is_a_problem_of_its_own),
                 TEST(neither_time_nor_a_restart_is_evidence),
                 TEST(a_worse_problem_of_the_same_part_does_not_resolve_one),
-                TEST(a_summary_begins_with_its_first_hint),
+                TEST(a_summary_counts_and_lists_its_hints),
+                TEST(every_problem_has_a_short_subject),
                 TEST(hints_are_one_summary_a_week_and_are_not_repeated),
                 TEST(short_problems_pauses_and_restarts_are_no_news),
         };

@@ -521,6 +521,16 @@ static void operators_and_tests_need_no_case(void **state)
         assert_wording(s, "closedloopd: channel \"slack-ana\" refuses messages (403), so\u2026",
                        "channel \"slack-ana\" refuses messages (403), so Ana Lima is told by mail.\n"
                        "More: closedloopctl status");
+        s->facts.has_full_layout = true;
+        s->facts.note = TEXT("a short subject\nThe first line.\n- an entry");
+        assert_wording(s, "closedloopd: a short subject", "The first line.\n- an entry\nMore: closedloopctl status");
+#define LONG_CLAUSE "this clause goes on for so long that no subject of a mail would have the room for it"
+        s->facts.note = TEXT("a note of an earlier release: " LONG_CLAUSE);
+        assert_wording(s, "closedloopd: a note of an earlier release",
+                       "a note of an earlier release: " LONG_CLAUSE "\nMore: closedloopctl status");
+        s->facts.note = TEXT(LONG_CLAUSE);
+        assert_wording(s, "closedloopd: please check the service status", LONG_CLAUSE "\nMore: closedloopctl status");
+        s->facts.has_full_layout = false;
         s->facts.message = MESSAGE_TEST;
         s->facts.note = TEXT_NONE;
         assert_wording(s, "[TEST] closedloopd can reach Ana Lima here",

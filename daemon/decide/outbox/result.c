@@ -527,12 +527,13 @@ int outbox_channel_removed(Txn *tx, Delivery *row)
         r = store_delivery_save(tx->store, row);
         if (r < 0)
                 return r;
-        r = outbox_notify_operators_daily(tx, arena_join(tx->arena, TEXT("removed channel "), row->channel).data,
-                                          arena_textf(tx->arena,
-                                                      "channel \"" TEXT_F
-                                                      "\" is no longer in the configuration, but was "
-                                                      "to reach \"" TEXT_F "\"",
-                                                      TEXT_ARG(row->channel), TEXT_ARG(row->recipient)));
+        r = outbox_notify_operators_daily(
+                tx, arena_join(tx->arena, TEXT("removed channel "), row->channel).data,
+                arena_textf(tx->arena,
+                            "a notification was queued on a removed channel\nChannel \"" TEXT_F
+                            "\" is no longer in the configuration, so it did not deliver "
+                            "a notification to \"" TEXT_F "\"",
+                            TEXT_ARG(row->channel), TEXT_ARG(row->recipient)));
         return r < 0 ? r : result_propagate(tx, row);
 }
 

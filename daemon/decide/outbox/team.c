@@ -21,8 +21,9 @@ int private_message_drop_and_report(Txn *tx, Delivery *row)
         return outbox_notify_operators_daily(
                 tx, key.data,
                 arena_textf(tx->arena,
-                            "a private message (%s) was not sent to \"" TEXT_F "\", who has only a team channel; add a "
-                            "private channel for them in people.csv%s",
+                            "a private notification could not be sent\nA private notification (%s) was not sent to "
+                            "\"" TEXT_F "\", who has only a team channel. Add a private channel for them in "
+                            "people.csv%s.",
                             kind->description, TEXT_ARG(row->recipient),
                             row->message == MESSAGE_SIGNAL   ? ", or run closedloopctl signals"
                             : row->message == MESSAGE_REVIEW ? ", and run closedloopctl reviews"

@@ -64,7 +64,8 @@ static void store_done(void *userdata)
                 notice_log(NOTICE_CALENDAR_FAILED, ABOUT_NOTHING, "%s: %s", name, s->fault);
         if (s->fault && known->failures == FAILURES_TOLD)
                 committer_tell(s->committer,
-                               "the calendar of absences at %s cannot be read: %s. The last good copy stays in use",
+                               "an absence calendar cannot be read\nThe absence calendar at %s cannot be read: %s. "
+                               "The last good copy stays in use.",
                                name, s->fault);
         const LeaveCalendar *leave = &s->leave;
         if (!s->fault && (known->failures > 0 || known->strangers != leave->strangers))

@@ -12,6 +12,7 @@ enum {
         TITLE_CHARACTERS = 60,
         FULL_TITLE_CHARACTERS = 100,
         BODY_CHARACTERS = 400,
+        OPERATOR_FIRST_LINE_BYTES = 80,  /* With "closedloopd: ", it fits into a full title. */
         OPERATOR_BODY_CHARACTERS = 1600, /* a problem with its cause and remedy */
         RENDERED_BYTES_MAX = 512 * 1024,
 };
@@ -141,26 +142,40 @@ static Text if_contained(Text text, Text part)
         return part.len > 0 && memmem(text.data, text.len, part.data, part.len) ? part : TEXT_NONE;
 }
 
-/* The first of several lines, or what stands before the detail of a long problem. `shown` is the note on one line. */
-static Text operator_headline(Text note, Text shown, Arena *arena)
+/* Returns the length of the longest start of the line that ends before ", ", ": ", "; " or ". " and is short enough for
+ * a subject, or 0. */
+static size_t leading_clauses_length(Text line)
 {
-        Text line;
-        if (text_split(&note, '\n', &line) && note.data)
-                return grapheme_excerpt(arena, line, FULL_TITLE_CHARACTERS);
-        const char *detail = shown.len > TITLE_CHARACTERS ? memmem(shown.data, shown.len, "\": ", 3) : NULL;
-        return detail && detail - shown.data > TITLE_CHARACTERS / 2 ? (Text){ shown.data, (size_t)(detail + 1 - shown.data) } : shown;
+        for (size_t end = MIN_OF(line.len - 2, (size_t)OPERATOR_FIRST_LINE_BYTES); end > 0; end--)
+                if (strchr(",:;.", line.data[end]) && line.data[end + 1] == ' ')
+                        return end;
+        return 0;
 }
 
-/* A summary keeps its list, without the first line, which is its title and repeats an entry. */
-static Text operator_lines(Text note, Text shown, Arena *arena)
+/* The first line of a note is its subject. A long one loses whole clauses, so that a mail's subject is never cut off;
+ * without a result, the template has its own subject. */
+static Text operator_subject(Text note, Arena *arena)
+{
+        Text line = note;
+        (void)text_split(&note, '\n', &line);
+        if (line.len > OPERATOR_FIRST_LINE_BYTES)
+                line.len = leading_clauses_length(line);
+        return line.len > 0 ? grapheme_excerpt(arena, line, OPERATOR_FIRST_LINE_BYTES) : TEXT_NONE;
+}
+
+/* Returns the lines of the note. The first is omitted if the title has all of it, or if the second repeats it. */
+static Text operator_body(Text note, Text title_part, Arena *arena)
 {
         Buffer b = buffer_in(arena);
-        Text line;
-        if (!if_contained(note, TEXT("\n- ")).data)
-                return shown;
-        for ((void)text_split(&note, '\n', &line); text_split(&note, '\n', &line);)
+        Text rest = note, line = note;
+        (void)text_split(&rest, '\n', &line);
+        const bool is_in_title = text_equal(title_part, grapheme_excerpt(arena, line, OPERATOR_BODY_CHARACTERS));
+        if (!is_in_title && !text_starts(rest, line))
+                rest = note;
+        while (text_split(&rest, '\n', &line))
                 buffer_putf(&b, TEXT_F "\n", TEXT_ARG(grapheme_excerpt(arena, line, OPERATOR_BODY_CHARACTERS)));
-        return text_trim(buffer_text(&b));
+        const Text body = text_trim(buffer_text(&b));
+        return body.len > 0 ? body : TEXT_NONE;
 }
 
 static Wording page_make(WordingPage page, const Facts *facts)
@@ -169,8 +184,9 @@ static Wording page_make(WordingPage page, const Facts *facts)
         if (mustache_quotes(page.template, WORDING_COMMENT))
                 page.values[WORDING_COMMENT] = outside_words_bare(page.values[WORDING_COMMENT]);
         WordingPage shortened = page;
-        if (facts->message == MESSAGE_OPERATOR && page.values[WORDING_NOTE].data)
-                shortened.values[WORDING_NOTE] = operator_headline(facts->note, page.values[WORDING_NOTE], page.arena);
+        const bool is_operator_note = facts->message == MESSAGE_OPERATOR && page.values[WORDING_NOTE].data;
+        if (is_operator_note)
+                shortened.values[WORDING_NOTE] = operator_subject(facts->note, page.arena);
         const Text name = page.values[WORDING_CUSTOMER];
         const size_t room = (facts->has_full_layout ? FULL_TITLE_CHARACTERS : TITLE_CHARACTERS) - marks.title.len;
         Text title = page_fit(&shortened, true, room, TITLE_SHRINKS, COUNT_OF(TITLE_SHRINKS));
@@ -179,9 +195,9 @@ static Wording page_make(WordingPage page, const Facts *facts)
                 title = page_fit(&shortened, true, room + grapheme_count(page.arena, name), TITLE_SHRINKS,
                                  COUNT_OF(TITLE_SHRINKS));
         }
-        page.values[WORDING_IN_FULL] = in_full(&page, &shortened, facts);
-        if (facts->message == MESSAGE_OPERATOR && page.values[WORDING_IN_FULL].data)
-                page.values[WORDING_IN_FULL] = operator_lines(facts->note, page.values[WORDING_IN_FULL], page.arena);
+        page.values[WORDING_IN_FULL] = is_operator_note
+                                               ? operator_body(facts->note, shortened.values[WORDING_NOTE], page.arena)
+                                               : in_full(&page, &shortened, facts);
         const size_t body_characters = facts->has_full_layout               ? RENDERED_BYTES_MAX
                                        : facts->message == MESSAGE_OPERATOR ? OPERATOR_BODY_CHARACTERS
                                                                             : BODY_CHARACTERS;

@@ -1,6 +1,7 @@
 #include "rules/fit.h"
 
 #include <math.h>
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "text/sink.h"
@@ -157,14 +158,21 @@ static bool fit_count(Fit *fit, uint8_t what, bool is_good, WallTime at)
         return is_now && !is_good && !was_wrong;
 }
 
+static Text available_keys(Response *r, FieldId field, Arena *scratch)
+{
+        const Text near = response_near(r, field, scratch);
+        return near.len > MISFIT_BYTES / 2 ? arena_join(scratch, text_cut(near, MISFIT_BYTES / 2), TEXT("...")) : near;
+}
+
+static Text unknown_reason(Response *r, FieldId field, Arena *scratch)
+{
+        return arena_join(scratch, r->fields->fields[field].name, TEXT(" is "), response_explain_unknown(r, field, scratch));
+}
+
 static Text unknown_words(Response *r, FieldId field, Arena *scratch)
 {
-        Text near = response_near(r, field, scratch);
-        if (near.len > MISFIT_BYTES / 2)
-                near = arena_join(scratch, text_cut(near, MISFIT_BYTES / 2), TEXT("..."));
-        return arena_textf(scratch, TEXT_F " is " TEXT_F "%s" TEXT_F, TEXT_ARG(r->fields->fields[field].name),
-                           TEXT_ARG(response_explain_unknown(r, field, scratch)),
-                           near.len > 0 ? "; available keys: " : "", TEXT_ARG(near));
+        const Text reason = unknown_reason(r, field, scratch), keys = available_keys(r, field, scratch);
+        return keys.len > 0 ? arena_join(scratch, reason, TEXT("; available keys: "), keys) : reason;
 }
 
 /* It is a problem if its path has never matched, or if flagged responses open no case without it. A classified response
@@ -183,10 +191,12 @@ static void field_look(Fit *fit, Response *r, const FieldPlace *place, Arena *sc
                 fit->memory.optional |= bit;
         if (is_empty || !fit_count(fit, place->field, is_there, r->place.record_time) || (fit->memory.optional & bit))
                 return;
-        Misfit *m = misfit_begin(fit, place->field, unknown_words(r, place->field, scratch));
-        if (m)
-                m->is_hint = place->has_scale || (was_seen && value->type != VALUE_UNKNOWN) ||
-                             (was_seen && !(place->field == FIELD_CUSTOMER && r->source->anonymous == ANONYMOUS_COUNT));
+        Misfit *m = misfit_begin(fit, place->field, unknown_reason(r, place->field, scratch));
+        if (!m)
+                return;
+        (void)snprintf(m->keys, sizeof(m->keys), TEXT_F, TEXT_ARG(available_keys(r, place->field, scratch)));
+        m->is_hint = place->has_scale || (was_seen && value->type != VALUE_UNKNOWN) ||
+                     (was_seen && !(place->field == FIELD_CUSTOMER && r->source->anonymous == ANONYMOUS_COUNT));
 }
 
 /* Returns the lag in half hours if it looks like a zone's offset, and otherwise 0. */

@@ -133,7 +133,9 @@ static int rule_change_notify(const Audit *a, Txn *tx)
         Buffer b = buffer_in(tx->arena);
         buffer_put_count(&b, a->outcomes[AUDIT_RULE_CHANGED], "earlier response");
         return outbox_notify_operators(
-                tx, arena_textf(tx->arena, "the changed rules would flag " TEXT_F " of source \"" TEXT_F "\": " TEXT_F,
+                tx, arena_textf(tx->arena,
+                                "the changed rules would flag earlier responses\nThe changed rules would "
+                                "flag " TEXT_F " of source \"" TEXT_F "\": " TEXT_F,
                                 TEXT_ARG(buffer_text(&b)), TEXT_ARG(a->source->name), TEXT_ARG(replay_advice(a))));
 }
 

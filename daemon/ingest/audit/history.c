@@ -91,10 +91,12 @@ static int source_settings_record(Txn *tx, const Source *source)
                         return r;
         }
         if (row.topic.len > 0 && !text_equal(row.topic, source->topic))
-                r = outbox_notify_operators(tx, arena_join(tx->arena, TEXT("source \""), source->name,
-                                                           TEXT("\" no longer reads topic \""), row.topic,
-                                                           TEXT("\". Records that were still unread there cause no "
-                                                                "alert, unless you add a source for that topic")));
+                r = outbox_notify_operators(tx, arena_join(tx->arena,
+                                                           TEXT("a source has switched to another "
+                                                                "topic\nSource \""),
+                                                           source->name, TEXT("\" no longer reads topic \""), row.topic,
+                                                           TEXT("\". Its unread records will cause no alerts unless "
+                                                                "you add a source for that topic.")));
         row.settings = (int64_t)settings;
         row.topic = source->topic;
         return r < 0 ? r : store_audit_save(store, &row);

@@ -91,15 +91,17 @@ static int stopped_source_notify_if_due(const Audit *a, Txn *tx, const Rhythm *r
         if (r < 0)
                 return r;
         Buffer b = buffer_in(tx->arena);
-        buffer_putf(&b, "\"" TEXT_F "\": " TEXT_F "\nSource \"" TEXT_F "\" has had no responses since " TEXT_F ".",
-                    TEXT_ARG(name), TEXT_ARG(detail), TEXT_ARG(name),
+        buffer_putf(&b, TEXT_F ", source \"" TEXT_F "\"\nSource \"" TEXT_F "\" has had no responses since " TEXT_F ".",
+                    TEXT_ARG(detail), TEXT_ARG(name), TEXT_ARG(name),
                     TEXT_ARG(tally_day_text(tx->arena, rhythm->last_day)));
         buffer_put_literal(&b, "\n- Check the survey and its connection to Kafka.\n- ");
         if (is_dismissed)
-                buffer_put_literal(&b, "This was dismissed, and is repeated monthly while the source is configured.");
+                buffer_put_literal(&b, "This warning was dismissed, but it is repeated monthly while the source is "
+                                       "configured.");
         else
                 buffer_putf(&b,
-                            "This is repeated weekly. If the pause is intended, run closedloopctl audit --dismiss "
+                            "This warning is repeated weekly. If the pause is intended, run closedloopctl audit "
+                            "--dismiss "
                             "--source " TEXT_F,
                             TEXT_ARG(name));
         return outbox_notify_operators(tx, buffer_text(&b));

@@ -334,7 +334,9 @@ static void on_record(void *userdata, Record *record)
         arrival_update(f, b, record);
         if (!record_take(f, b, record))
                 return;
-        f->answers += record->source != f->config->acts && !is_of_drill(record);
+        const bool is_from_survey = record->source != f->config->acts && !is_of_drill(record);
+        f->records += is_from_survey;
+        f->answers += is_from_survey;
         b->at.next_offset = record->place.offset + 1;
         if (b->at.anchor_offset < b->stored_offset) { /* one for each batch: hashing every record would cost a tenth */
                 b->at.anchor_offset = record->place.offset;
@@ -635,6 +637,7 @@ FeedFigures feed_figures(const Feed *f)
         const Deaths *deaths = mark_live(f->mark, clock_wall());
         return (FeedFigures){
                 .answers = f->answers,
+                .records = f->records,
                 .replays = f->replays,
                 .gaps = f->gaps,
                 .unread = f->unread,

@@ -200,7 +200,7 @@ struct Feed {
         bool awaits_backlog; /* of a downtime */
         int64_t answers_batched; /* of `answers`: those that have left with a batch, or were discarded */
         WallTime now;      /* sampled once for each run of records */
-        int64_t answers, replays;
+        int64_t records, answers, replays;
         size_t acts_gathered; /* in the batch that has not left yet */
         Growing *growing; /* the turn's */
         int64_t (*judged)[RECORD_CLASS_MAX]; /* of each source, since they were last asked for */

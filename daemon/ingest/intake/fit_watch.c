@@ -50,29 +50,64 @@ static bool is_problem(const Misfit *m)
         return !misfit_is_of_routing(m) && m->what != MISFIT_SHARE && !m->is_hint;
 }
 
-static Text misfits_words(const Feed *f, size_t source, NoticeId id, bool only_news, Arena *arena)
+typedef struct MisfitList {
+        const Misfit *items[MISFITS_MAX];
+        size_t count;
+} MisfitList;
+
+static MisfitList misfits_select(const Fit *fit, NoticeId id, bool only_news)
 {
-        const Fit *fit = &f->fits[source];
-        Buffer b = buffer_in(arena);
-        for (size_t i = 0; i < fit->misfit_count; i++) {
-                const Misfit *m = &fit->misfits[i];
-                if ((m->is_over ? NOTICE_FITS_AGAIN : misfit_notice(m)) != id || (m->is_over ? !is_problem(m) : m->is_dismissed) ||
-                    (only_news && m->is_told && !m->is_over))
-                        continue;
-                buffer_putf(&b, "%s%s", b.len > 0 ? "; " : "", m->words);
-                if (m->what == FIELD_CUSTOMER && !m->is_over && f->config->sources[source].anonymous == ANONYMOUS_COUNT)
-                        buffer_putf(&b, " (flagged responses without a customer%s are only counted)",
-                                    f->config->sources[source].replaces_empty_customer ? " or contact details" : "");
+        MisfitList list = { 0 };
+        for (const Misfit *m = fit->misfits; m < fit->misfits + fit->misfit_count; m++) {
+                const bool is_current = !m->is_dismissed && !(only_news && m->is_told);
+                if (m->is_over ? id == NOTICE_FITS_AGAIN && is_problem(m) : id == misfit_notice(m) && is_current)
+                        list.items[list.count++] = m;
         }
+        return list;
+}
+
+static bool has_new_keys(const MisfitList *list, size_t index)
+{
+        for (size_t i = 0; i < index; i++)
+                if (strcmp(list->items[i]->keys, list->items[index]->keys) == 0)
+                        return false;
+        return list->items[index]->keys[0] != '\0';
+}
+
+/* As a list, each misfit is a line that begins with a dash. The available keys follow once. */
+static Text misfits_words(const Source *source, const MisfitList *list, bool as_list, Arena *arena)
+{
+        Buffer b = buffer_in(arena);
+        for (size_t i = 0; i < list->count; i++) {
+                const Misfit *m = list->items[i];
+                buffer_putf(&b, "%s%s", as_list ? "\n- " : i > 0 ? "; " : "", m->words);
+                if (m->what == FIELD_CUSTOMER && !m->is_over && source->anonymous == ANONYMOUS_COUNT)
+                        buffer_putf(&b, " (flagged responses without a customer%s are only counted)",
+                                    source->replaces_empty_customer ? " or contact details" : "");
+        }
+        const char *separator = as_list ? "\nAvailable keys: " : "; available keys: ";
+        for (size_t i = 0; i < list->count; i++)
+                if (has_new_keys(list, i)) {
+                        buffer_putf(&b, "%s%s", separator, list->items[i]->keys);
+                        separator = ", ";
+                }
         return buffer_text(&b);
 }
 
-Text feed_misfits(const Feed *f, size_t source, NoticeId id, Arena *arena)
+Text feed_misfits(const Feed *f, size_t source_index, NoticeId id, Arena *arena)
 {
+        const Source *source = &f->config->sources[source_index];
         if (id == NOTICE_MOSTLY_UNREADABLE || id == NOTICE_ID_CONFLICT)
-                return source_health_text(f, source, id, arena);
-        return id == NOTICE_PASSED_OVER ? passed_words(f, &f->config->sources[source], arena)
-                                        : misfits_words(f, source, id, false, arena);
+                return source_health_text(f, source_index, id, arena);
+        if (id == NOTICE_PASSED_OVER)
+                return passed_words(f, source, arena);
+        const MisfitList list = misfits_select(&f->fits[source_index], id, false);
+        const bool is_about_fields = id == NOTICE_FIELD_MISSING || id == NOTICE_FIELD_ABSENT;
+        if (!is_about_fields || list.count < 2)
+                return misfits_words(source, &list, false, arena);
+        return arena_textf(arena, "%zu mapped fields are missing from %s responses" TEXT_F, list.count,
+                           id == NOTICE_FIELD_ABSENT ? "recent" : "all",
+                           TEXT_ARG(misfits_words(source, &list, true, arena)));
 }
 
 size_t feed_misfit_count(const Feed *f, size_t source)
@@ -103,7 +138,8 @@ int feed_dismiss(Feed *f, Text name)
 static void misfits_tell(Feed *f, size_t index, NoticeId id)
 {
         const Source *source = &f->config->sources[index];
-        Text words = misfits_words(f, index, id, true, committer_arena(f->committer));
+        const MisfitList list = misfits_select(&f->fits[index], id, true);
+        const Text words = misfits_words(source, &list, false, committer_arena(f->committer));
         if (words.len == 0)
                 return;
         /* The value may be a customer's text. */

@@ -117,8 +117,9 @@ void feed_letters_budget(Feed *f, int64_t bytes, int64_t dropped)
                 f->letters.has_dropped = true;
                 notice_log_plain(NOTICE_DEAD_LETTERS_DROPPED, ABOUT_NOTHING);
                 committer_tell(f->committer,
-                               "so many records cannot be read that the oldest of them were dropped from the "
-                               "database; where they stand in Kafka is still known: closedloopctl dead-letters");
+                               "the oldest dead letters were dropped from the database\nToo many records are "
+                               "unreadable to store them all. closedloopctl dead-letters still lists their Kafka "
+                               "offsets.");
         }
         bool is_full = f->config->pauses_for_dead_letters && bytes >= f->config->dead_letter_bytes_max;
         if (is_full == f->letters.is_full)

@@ -119,7 +119,10 @@ static int restore_detect_and_record(Txn *tx, RestoreWatch *w)
         if (r < 0)
                 return r;
         r = sync_on_restore(tx);
-        return r < 0 ? r : outbox_notify_operators(tx, restore_text(tx->config, &w->found, tx->arena));
+        if (r < 0)
+                return r;
+        return outbox_notify_operators(tx, arena_join(tx->arena, TEXT("the database was restored\n"),
+                                                      restore_text(tx->config, &w->found, tx->arena)));
 }
 
 static void restore_check_on_writer(void *userdata, Session *session, WallTime now)

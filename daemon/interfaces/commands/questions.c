@@ -327,6 +327,7 @@ void command_when(Request *q, const WhenArgs *a, Session *session, WallTime now)
                                     ? outlook.hands_over_at
                                     : WALL_NONE),
                      J_BOOL("awaits_alert", outlook.alert == ALERT_PENDING),
+                     J_BOOL("is_paused", c.state == CASE_OPEN && wall_before(now, c.paused_until)),
                      J_TIME("paused_until", c.state == CASE_OPEN ? c.paused_until : WALL_NONE));
         if (outlook.silence) {
                 json_key(&q->json, "silence");

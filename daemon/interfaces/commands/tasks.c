@@ -271,19 +271,28 @@ bool command_replay(Request *q, const ReplayArgs *a)
         return true;
 }
 
+typedef struct ChannelTest {
+        Request *q;
+        bool shows_message;
+} ChannelTest;
+
 static void test_answer(void *userdata, bool is_accepted, Text sent, Text answer)
 {
-        Request *q = userdata;
+        const ChannelTest *test = userdata;
+        Request *q = test->q;
         if (!is_accepted)
                 q->error = ERROR_TEMPORARY;
-        json_object(&q->json, J_BOOL("accepted", is_accepted), J_TEXT("sent", sent), J_TEXT("answer", answer));
+        json_object(&q->json, J_BOOL("accepted", is_accepted), J_TEXT("sent", sent), J_TEXT("answer", answer),
+                    J_BOOL("show_message", test->shows_message));
         request_end(q);
 }
 
 bool command_notify_test(Request *q, const NotifyTestArgs *a)
 {
+        ChannelTest *test = arena_new_of(q->arena, ChannelTest);
+        *test = (ChannelTest){ q, a->show_message };
         const char *reason =
-                q->backend->test(q->backend->service, a->channel, a->person, a->customer_messages, test_answer, q);
+                q->backend->test(q->backend->service, a->channel, a->person, a->customer_messages, test_answer, test);
         return !reason || request_fail(q, ERROR_NOT_FOUND, "%s", reason);
 }
 

@@ -273,6 +273,11 @@ static int cases_write(Trace *t, Session *session, WallTime now)
 
 /* ---- Kafka ------------------------------------------------------------------------------------------------------ */
 
+static bool place_is_before(const Place *a, const Place *b)
+{
+        return a->partition == b->partition ? a->offset < b->offset : wall_before(a->record_time, b->record_time);
+}
+
 static int found_write(Trace *t, Found *f, Session *session, WallTime now)
 {
         Request *q = t->recent.q;
@@ -294,6 +299,7 @@ static int found_write(Trace *t, Found *f, Session *session, WallTime now)
         row_write(&q->json, &f->row);
         json_field_bool(&q->json, "repeated",
                         stored.place.partition != f->row.place.partition || stored.place.offset != f->row.place.offset);
+        json_field_bool(&q->json, "is_earlier", place_is_before(&f->row.place, &stored.place));
         json_key(&q->json, "judged_today");
         if (f->error)
                 judge_explain_undecodable(source, f->error, TEXT_NONE, &q->json);

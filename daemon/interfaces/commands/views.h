@@ -166,7 +166,7 @@ static const char WHEN[] =
         "{*data}case {case}, deadline {window_ends_at:time}\n"
         "{?state=contacted}{?resolve_by}  resolve by   {resolve_by:time}" RESOLVE_MOVED "\n{/}{/}"
         "{?awaits_alert}  the owner's alert is not accepted yet: times are as if it was accepted now\n{/}"
-        "{?paused_until}  paused by an attempt or appointment until {paused_until:time}\n{/}"
+        "{?is_paused}  paused by an attempt or appointment until {paused_until:time}\n{/}"
         "{*silence}  {~}held by silence {number} of {author:person} until {until:time}: {reason:log}{/}\n{/}"
         "{?hands_over_at}  the case may be reassigned at {hands_over_at:time}; what follows then is not shown\n{/}"
         "{?queued}  already queued\n{*queued}" STEP_LINE "{/}{/}"
@@ -244,7 +244,8 @@ static const char WHY[] =
         "{*in_kafka}{~4}" ANSWER ": "
         "{?judged_today.reason}cannot be read: {judged_today.reason}; see closedloopctl dead-letters"
         "{;}{?settles_at}" WAITS
-        "{;}{?repeated}a repeated response, in case {case}{?changes}{;} already: nothing was done{/}"
+        "{;}{?repeated}{?is_earlier}an earlier version of the response{;}{?changes}another version of the response"
+        "{;}an ignored duplicate of the response{/}{/}{?case} in case {case}{/}"
         "{;}{?case}case {case}; closedloopctl why {case}"
         "{;}today's configuration gives: {judged_today.becomes:prose}{/}{/}{/}{/}"
         "{/}\n"
@@ -519,7 +520,7 @@ static const char REPLAY[] =
         "{?refused}; {refused:+action} still refused: {refusal:log}{/}\n{/}{/}";
 
 static const char AUDIT[] =
-        "{*data}{?outcomes}{records:+record} since {since:time}{?responses=$records}{;}, with {responses:+response}{/}\n"
+        "{*data}{?outcomes}{records:+record} since {since:time}{?responses=$records}{;}, containing {responses:+item}{/}\n"
         "{%outcomes}{?.}{.:>8} {@}\n{/}{/}"
         "{?outcomes.rule_changed}{~}rule_changed: today's rules flag these responses, but earlier rules did not. "
         "closedloopctl replay alerts for them.{/}\n{/}"
@@ -621,7 +622,7 @@ static const char RELOAD[] =
         "{?reply}  reply      {~}{reply:log}{/}\n{/}" \
         "{?since}  since      {since}\n{/}" \
         "{*waiting}  waiting    {~}{messages:+message}{?and_more} or more{/}, the oldest due at {since}" \
-        "{?fell_over}; {fell_over} fell back to the next channel or escalation step; retries continue on this channel{/}{/}\n" \
+        "{?fell_over}. {fell_over} timed out here, so the recipient's next channel or manager was tried too. Retries continue on this channel.{/}{/}\n" \
         "{?next_at}  next       {~}at {next_at}, the oldest {?next_channel}also goes to {reader:person} via \"{next_channel}\"" \
         "{;}times out (channel.patience). {reader:person} has no other channel, " \
         "so if it is an owner's alert, their manager is notified{/}{/}\n{/}{/}" \
@@ -638,7 +639,7 @@ static const char STATUS[] =
         "{?words}  detail     {~}{words:prose}{/}\n{/}  why        {~}{cause}{/}\n  what to do {~}{advice}{/}\n{/}\n"
 
         "{*restore}{~13}RESTORED     {at}: {words}{/}\n{/}"
-        "{~13}closedloopd  {version}, up {uptime_seconds:clock}, {answers_read:+response} read{/}\n"
+        "{~13}closedloopd  {version}, up {uptime_seconds:clock}, {records_read:+record} read{/}\n"
         "{~13}config       {?configuration}{configuration}, {/}loaded at {configuration_loaded_at}"
         "{?last_reload_successful}{;}; the last reload was refused{/}{/}\n"
         "{?restart_needed}{~13}restart      needed to apply {*restart_needed}{.}{,}{/}{/}\n{/}"
@@ -646,7 +647,7 @@ static const char STATUS[] =
         "{?differs} (NOT ACTIVE){/}{?state.clock}; its clock is {state.clock}{/}{/}\n"
         "{?state.partitions}{~13}  reads      {state.reads}; {state.lag} behind{/}\n{/}"
         "{?leases}{~13}  leases     {*leases}{?#>8}{;}{?#>1}, {/}{name}{/}{/}{?leases>8}, ...{/}{/}\n{/}{/}"
-        "{*kafka}{~13}kafka        {health}; {partitions:+partition}, {lag:+response}{?acts} and {acts_lag:+action}{/} behind"
+        "{*kafka}{~13}kafka        {health}; {partitions:+partition}, {lag:+record}{?acts} and {acts_lag:+action}{/} behind"
         "{?partitions_unknown}; the lag of {partitions_unknown:+partition} is not known yet{/}{/}\n"
         "{?gaps}{~13}gaps         {gaps:+gap} with {gap_records:+unread record}; see the SQL view v_gap{/}\n{/}{/}"
         "{~13}database     {?store=ok}ok{;}see above{/}"
@@ -664,9 +665,9 @@ static const char STATUS[] =
         "{*polls}{~13}poll         source \"{source}\": {produced:+record} written to Kafka; "
         "{?polled_at}last complete poll at {polled_at}{;}no complete poll yet{/}{?error}; FAILING, see above{/}"
         "{?retry_at}; paused until {retry_at} at the platform's request{/}{/}\n{/}"
-        "{*funnel}{~13}last day     {responses:+response}: {satisfied} satisfied, {flagged} flagged"
-        "{?unclassified}, {unclassified} unclassified{/}{?unreadable}, {unreadable} unreadable{/}"
-        "{?ignored}; {ignored:+record} ignored{/}{/}\n"
+        "{*funnel}{~13}last day     {readable:+response}: {satisfied} satisfied, {flagged} flagged"
+        "{?unclassified}, {unclassified} unclassified{/}{?unreadable}; {unreadable:+unreadable record}{/}"
+        "{?ignored}; {ignored:+ignored record}{/}{/}\n"
         "{?flagged}{~13}  flagged    {opened} opened a case{?joined}, {joined} joined one{/}{?too_old}, {too_old} too old{/}"
         "{?anonymous}, {anonymous} anonymous{/}{?duplicate}, {duplicate:+duplicate}{/}{?updated}, {updated:+update}{/}; "
         "{delivered:+notification} reached a person{/}\n{/}{/}"
@@ -700,7 +701,8 @@ static const char SYNC[] = "{*data}sending {?case}case {case}{;}{?all}all cases{
 static const char RETRY[] = "{*data}{?delivery}delivery {delivery} is tried again now{;}{queued:+notification} queued again"
                             "{?skipped}; {skipped} skipped as no longer needed{/}{/}\n{/}";
 static const char CLUSTER_ACCEPT[] = "Kafka cluster accepted; closedloopctl status shows the progress\n";
-static const char NOTIFY_TEST[] = "{*data}{?accepted}accepted{;}NOT accepted{/}: {answer}\n\nthe message was:\n{sent}\n{/}";
+static const char NOTIFY_TEST[] =
+        "{*data}{?accepted}accepted{;}NOT accepted{/}: {answer}\n{?show_message}\nThe message was:\n{sent}\n{/}{/}";
 static const char DIGEST[] = "{*data}{title}\n{scope}\n" DIGEST_TEXT("{~0}", "{/}\n") "{/}";
 static const char DIGEST_SEND[] = "digest {data.digest} is on its way to {data.reader:person}\n";
 static const char DRILL[] = "drill {data.drill} is on its way; closedloopctl drills shows its progress\n";

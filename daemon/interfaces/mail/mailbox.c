@@ -37,7 +37,7 @@ struct Mailbox {
 
 static const char *const FAULTS[MAIL_FAULT_MAX] = {
         [MAIL_FAULT_UNREACHABLE] = "the mailbox for replies cannot be reached",
-        [MAIL_FAULT_LOGIN] = "the mail server refuses the login to the mailbox for replies",
+        [MAIL_FAULT_LOGIN] = "the mail server rejected the inbox login",
         [MAIL_FAULT_REFUSED] = "the inbox folder cannot be opened or updated",
 };
 

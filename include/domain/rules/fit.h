@@ -40,8 +40,8 @@ typedef struct Misfit {
         bool is_told, is_dismissed; /* the caller's */
         bool is_hint;             /* no customer is lost by it */
         bool is_over;             /* was told, and fits again */
-        char words[(UNREADABLE_FIELDS_MAX + 1) * MISFIT_BYTES]; /* "customer is not in the message at customer.id; available keys: id, nps"
-                                   */
+        char words[(UNREADABLE_FIELDS_MAX + 1) * MISFIT_BYTES];
+        char keys[MISFIT_BYTES]; /* for a missing field: the keys that the record has instead, such as "id, nps" */
 } Misfit;
 
 typedef struct FitTally {          /* how often something is there */

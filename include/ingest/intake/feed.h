@@ -71,6 +71,7 @@ bool feed_is_ready(const Feed *feed); /* Kafka answers, or did not long ago */
 
 typedef struct FeedFigures {
         int64_t answers; /* read since the start */
+        int64_t records; /* likewise, but a record that is split counts once */
         int64_t replays; /* completed since the start */
         int64_t gaps, gap_records;
         int64_t unread; /* partitions that no instance has read for long */

@@ -407,7 +407,8 @@
           "test the field mapping and rules on sample records. FILE may be - for standard input; with -c it needs no daemon", .view = MAP_TEST, .example = "-c /etc/closedloop survey response.json") \
         X(NOTIFY_TEST, "notify test", SETUP, CLI, ADMINISTER, TASK, command_notify_test, NotifyTestArgs, \
           ARG(TEXT, channel, "CHANNEL", OPERAND, REQUIRED) ARG(PERSON, person, "PERSON", OPERAND, REQUIRED) \
-          ARG(FLAG, customer_messages, .about = "instead, send PERSON a sample of each message to the customer"), \
+          ARG(FLAG, customer_messages, .about = "instead, send PERSON a sample of each message to the customer") \
+          ARG(FLAG, show_message, .about = "also print the raw message"), \
           "send a notification marked [TEST]", .view = NOTIFY_TEST, .example = "mail ana") \
         X(DRILL, "drill", OPERATIONS, CLI, ADMINISTER, WRITE, command_drill, DrillArgs, , \
           "run a synthetic check from Kafka to the case owner. Its alert is marked [DRILL]", .view = DRILL) \

@@ -45,7 +45,7 @@
           "Fix the files, check with closedloopctl reload --plan, then run closedloopctl reload; --yes confirms a large change. A new credential that " \
           "only root may read needs systemctl restart closedloopd instead.") \
         X(CATCH_ALL_LEFT, WARNING, "101bcad8697d438db0392f8185cd74a1", \
-          "the owner of the last route is unknown or has left", \
+          "the catch-all owner is unknown or has left", \
           "The catch-all owner, who gets the cases that match no other route, is not in people.csv today. Their " \
           "manager, or else an operator, gets these cases if there is one.", \
           "Name another owner in the last route of closedloopd.conf, then run closedloopctl reload.") \
@@ -67,7 +67,7 @@
           "only warn of it.", \
           "Ask the programme manager to correct the rules or the scenario. closedloopctl test runs the tests.") \
         X(PART_KEPT, ERR, "0960029d4dab4cafa8644b1e8aae0cab", \
-          "configuration partly rejected; keeping the previous values", \
+          "the configuration was partly rejected", \
           "The daemon started with the last accepted version of the rejected part. No case was reassigned.", \
           "Fix the listed problems, then run closedloopctl reload.") \
         X(CONFIG_DIFFERS, WARNING, "988a52799beb439d98aeeeebd6beab62", \
@@ -81,7 +81,7 @@
           "All running instances have the same new files and switched to them together.", \
           "No action is needed.") \
         X(CONFIG_APART, ERR, "88d6890465f24cf08ad33f1f28894486", \
-          "cannot load the cluster's configuration on this machine", \
+          "cannot load the cluster's configuration", \
           "The active configuration uses a secret that is missing here, or an option unknown to this version. This " \
           "instance exits and the others take over its work.", \
           "Install the missing secret or version. The daemon restarts every few seconds, and uses its local files " \
@@ -379,7 +379,7 @@
           "Correct the secret, source.limits.bytes or Kafka, then resend any webhooks that the platform has " \
           "stopped retrying. The next accepted webhook clears this.") \
         X(WEBHOOK_STRAYS, NOTICE, "16a207bfbb634ba78615e154385270b6", \
-          "some survey webhooks are refused while others are accepted", \
+          "some survey webhooks are being rejected", \
           "A second sender may have the wrong secret, or somebody else is calling the public address.", \
           "Check the delivery log of each survey on the platform, and correct the secret where deliveries fail.") \
         X(ID_CONFLICT, WARNING, "1db8fce1a07e42099b399969b1766e9d", \
@@ -464,7 +464,7 @@
           "Check with closedloopctl map test SOURCE FILE. Correct or remove the field and reload. closedloopctl " \
           "replay --source SOURCE --since TIME then processes the skipped responses.") \
         X(FIELD_ABSENT, NOTICE, "ee5d150ee32342b1995d714afe517e56", \
-          "a mapped field is absent from the latest responses", \
+          "a mapped field is missing from recent responses", \
           "Another survey may be writing to the topic, or the survey has changed. The responses are still " \
           "classified.", \
           "If the survey has changed, check with closedloopctl map test SOURCE FILE, correct the field and reload. " \
@@ -561,7 +561,7 @@
           "closedloopctl deliveries --failed shows the receiver's error text. Fix the channel or address and " \
           "reload, then run closedloopctl retry --failed.") \
         X(CHANNEL_BLOCKED, ERR, "bf4028806f7a4a1483b231e1bf10cb1f", \
-          "a channel's login is refused or its quota is used up", \
+          "a channel's login failed or its quota is used up", \
           "The receiver refuses the login, a permission is missing, or the account has reached its quota. Messages " \
           "are retried, and also use the recipient's next channel. A message fails after " \
           "channel.give_up. Unless that option is set, notifications to staff about cases are sent again when the " \
@@ -595,7 +595,7 @@
           "closedloopctl deliveries --failed shows why. Fix the cause, then run closedloopctl retry --failed, or " \
           "accept the loss with closedloopctl audit --dismiss.") \
         X(SENDER_REFUSED, ERR, "2decf83814c6430bb84f3fc6b1db08ca", \
-          "the sender of emails to customers is being rejected", \
+          "mail servers are rejecting our sender address", \
           "A mail server rejects our sender address, server or account. The customers' addresses stay in use.", \
           "closedloopctl deliveries --failed lists the messages. Check the sender's SPF, DKIM and DMARC records, " \
           "its permission to relay, and block lists, then run closedloopctl retry --failed. This clears when a " \
@@ -611,7 +611,7 @@
           "The receiver accepted a notification after several failures.", \
           "No action is needed. Queued notifications are being sent.") \
         X(CHANNEL_GONE, ERR, "7c186d84cb274bd48e275e4c38c84db0", \
-          "a receiver is gone", \
+          "a webhook or mailbox no longer exists", \
           "The webhook, key or chat is no longer valid, or the mailbox or user does not exist. The " \
           "channel is disabled for this person and their next channel is used.", \
           "Correct the channel's URL or key, or the address in people.csv, or have the person unblock the bot. " \
@@ -719,7 +719,7 @@
           "the mailbox.", \
           "Test with closedloopctl doctor or openssl s_client -connect HOST:993. The daemon keeps retrying.") \
         X(INBOX_LOGIN, WARNING, "49e570e82136438bafe63f1786ba342c", \
-          "the mail server refuses the login to the mailbox", \
+          "the mail server rejected the inbox login", \
           "The inbox credentials are wrong, or the provider requires OAuth or an app password. Replies wait in the " \
           "mailbox.", \
           "Correct the credentials, then run closedloopctl reload.") \

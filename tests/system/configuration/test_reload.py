@@ -64,7 +64,7 @@ def test_half_an_export_hands_no_case_over_neither_by_a_reload_nor_by_a_restart(
     env.fault("Configuration: an export of people was cut off, then the service was restarted", within=60,
               over="mend the file and reload, or closedloopctl reload --yes",
               noticed="closedloopctl status says who is missing; they and their cases stay as they were",
-              logged="configuration partly rejected; keeping the previous values")
+              logged="configuration was partly rejected")
     assert daemon.ctl("reload", "--yes")["loaded"]
     eventually(lambda: daemon.ctl("case", 1)["case"]["owner"] == "joe", "it was meant")
     assert daemon.ctl("status")["well"]
@@ -84,7 +84,7 @@ def test_a_list_that_cannot_be_read_stops_no_service_that_was_running(env: Env):
     assert daemon.stop() == 0
     env.fault("Configuration: a mistake in people.csv, then the service was restarted", within=60, over="mend the file and reload",
               noticed="closedloopctl status says what is wrong; the lists of before go on",
-              logged="configuration partly rejected; keeping the previous values")
+              logged="configuration was partly rejected")
 
 
 def test_what_becomes_of_messages_is_said_alike_by_the_daemon_and_by_files_that_are_not_live(env: Env):
@@ -134,7 +134,7 @@ def test_a_policy_that_was_changed_without_a_new_version_is_said_by_the_check_wh
     env.fault("Configuration: a policy was changed without a new version, then the service was restarted", within=60,
               over="give it a new version and reload",
               noticed="closedloopd -t and closedloopctl status say what to write; the policy goes on as it was",
-              logged="configuration partly rejected; keeping the previous values")
+              logged="configuration was partly rejected")
 
 
 def test_a_warning_is_said_by_the_check_by_a_reload_and_in_the_log_and_refuses_nothing(env: Env):

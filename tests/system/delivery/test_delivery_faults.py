@@ -260,7 +260,7 @@ def test_a_target_that_is_gone_is_not_used_again_until_a_reload(env: Env):
     assert len(crew.notices()) == 1
     crew.stop()
     env.fault("Deliveries: a webhook was deleted (410)", within=60, over="make a new one, then reload",
-              noticed="the person's next channel is used at once and from then on, the operators are told", logged="a receiver is gone")
+              noticed="the person's next channel is used at once and from then on, the operators are told", logged="a webhook or mailbox no longer exists")
 
 
 # --- answers that are none
@@ -637,7 +637,7 @@ def test_a_mailbox_that_does_not_exist_is_not_tried_again(env: Env):
     crew.stop()
     env.fault("Deliveries: an address of people.csv does not exist (550 5.1.1)", within=60, over="mend the address, then reload",
               noticed="the person's next channel is used, the operators are told; other people's mail goes on",
-              logged="a receiver is gone")
+              logged="a webhook or mailbox no longer exists")
 
 
 def greet_slowly(peer):

@@ -119,7 +119,7 @@ def test_what_became_of_any_answer_can_be_asked(env: Env):
     assert "in case 2" in shown(daemon, "why", "--response", "r-old")
     assert "cannot be read: not JSON" in shown(daemon, "why", "--response", "r-broken")
     again = shown(daemon, "why", "--response", "r-called", "--since", "1 day")
-    assert "a repeated response, in case 1 already" in again, again
+    assert "an ignored duplicate of the response in case 1" in again, again
     nothing = shown(daemon, "why", "--response", "r-none")
     assert "None was found in Kafka. 6 records since a week ago were searched" in nothing, nothing
     customer = daemon.ctl("why", "--customer", "c-1")

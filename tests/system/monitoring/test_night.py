@@ -504,8 +504,8 @@ def test_status_says_first_that_all_is_well_and_counts_like_a_person(env: Env):
     topic = env.topic(kafka)
     daemon = env.daemon(env.config(kafka, topic, receivers)).start()
     kafka.produce(topic, unhappy(1))
-    eventually(lambda: "1 response read" in "\n".join(story(daemon)) and "1 open (0 overdue)" in "\n".join(story(daemon)), "the answer")
-    eventually(lambda: "1 partition, 0 responses behind" in "\n".join(story(daemon)), "the partition")
+    eventually(lambda: "1 record read" in "\n".join(story(daemon)) and "1 open (0 overdue)" in "\n".join(story(daemon)), "the answer")
+    eventually(lambda: "1 partition, 0 records behind" in "\n".join(story(daemon)), "the partition")
     assert story(daemon)[0].startswith("All is well"), story(daemon)
     assert daemon.ctl("status")["well"] and daemon.ctl("status")["troubles"] == []
     for verb in (["why", "1"], ["map", "test", "survey", "-"]):
@@ -529,7 +529,7 @@ def test_status_names_a_receiver_that_fails_for_a_while_for_good_or_is_gone(env:
     for status, what, fault, advice in (
             (503, "a message could not be delivered", "the receiver, or the network", "If this persists"),
             (400, "a message was permanently rejected", "the channel, or an address", "closedloopctl deliveries --failed"),
-            (410, "a receiver is gone", "the receiver, or an address", "Correct the channel's URL or key")):
+            (410, "a webhook or mailbox no longer exists", "the receiver, or an address", "Correct the channel's URL or key")):
         receivers.http("/hook/ana", {"status": status})
         kafka.produce(topic, [answer | {"response_id": f"s{status}", "customer": {"id": f"c{status}"}} for answer in unhappy(1)])
         text = unwell(daemon, what, fault, advice)

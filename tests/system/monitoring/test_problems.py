@@ -50,12 +50,12 @@ def test_a_refused_inbox_login_changes_the_metrics_and_reaches_the_operators(env
     label = 'problem="inbox_login_refused"'
     eventually(lambda: site.daemon.metric("closedloop_problems", label) == 1, "the gauge shows it")
     assert site.daemon.metric("closedloop_healthy") == 0 and not site.is_well() and not site.notes("login")
-    [note] = site.await_note("refuses the login")
+    [note] = site.await_note("rejected the inbox login")
     assert "AUTHENTICATIONFAILED" in note and "Correct the credentials" in note and "hunter2" not in note
     site.reload({MAIN: {"inbox": server.settings()}})
-    site.await_note("resolved: the mail server refuses the login")
+    site.await_note("resolved: the mail server rejected the inbox login")
     assert site.daemon.metric("closedloop_healthy") == 1 and site.daemon.metric("closedloop_problems") == 0
-    assert len(site.notes("refuses the login")) == 2
+    assert len(site.notes("rejected the inbox login")) == 2
 
 
 def test_operators_hear_of_a_database_outage_while_it_lasts(env: Env):
@@ -144,7 +144,7 @@ def test_a_hint_is_listed_and_leaves_the_daemon_healthy(env: Env):
     assert code == 0 and site.daemon.metric("closedloop_healthy") == 1 and site.daemon.metric("closedloop_problems") == 0, text
     assert site.daemon.metric("closedloop_hints", 'hint="field_absent"') == 1 and "HINT" in site.run("status")[1]
     [note] = eventually(lambda: site.notes("territory is not in the message"), "the summary names it")
-    assert r'"text":"\"survey\": territory is not in the' in note
+    assert json.loads(note)["data"]["text"].startswith('a mapped field is missing from recent responses, source "survey"\n')
     site.produce([response("back")])
     eventually(lambda: not troubles(site, "hints"), "it no longer applies")
     site.pass_minutes(10)
@@ -155,7 +155,7 @@ def test_a_rejected_channel_is_one_message_and_ends_when_nobody_has_it(env: Env)
     site = Watched(env, {"people.csv": people(ana="hook-ana hook-joe")}).start()
     site.receivers.http("/hook/ana", {"status": 410})
     site.produce([response("Ana's")])
-    site.await_note("a receiver is gone")
+    site.await_note("a webhook or mailbox no longer exists")
     site.pass_minutes(10)
     assert len(site.notes("")) == 1 and troubles(site) == ["receiver_gone"]
     site.reload({"people.csv": people(ana="hook-joe")})
@@ -235,7 +235,7 @@ def test_operators_hear_that_a_former_topic_is_no_longer_read(env: Env):
     site = Watched(env, topics=["new:1"]).start()
     assert site.daemon.stop() == 0
     site.configure({SOURCE: {"source.topic": "new"}})
-    site.start().await_note("Records that were still unread there cause no alert")
+    site.start().await_note("Its unread records will cause no alerts")
 
 
 def test_it_is_a_problem_when_the_last_operator_has_left(env: Env):

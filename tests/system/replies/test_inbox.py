@@ -33,7 +33,7 @@ def test_a_refused_password_makes_status_unhealthy_and_doctor_finds_it(env: Env)
     team.await_trouble("AUTHENTICATIONFAILED")
     status = subprocess.run([CTL, "-s", team.daemon.socket, "status"], capture_output=True, text=True, check=False).stdout
     assert status.count("AUTHENTICATIONFAILED") == 1, status
-    assert doctor(team.daemon, "inbox").startswith("fault: the mail server refuses the login")
+    assert doctor(team.daemon, "inbox").startswith("fault: the mail server rejected the inbox login")
     server.deliver(reply_to(team.mail(team.open_case()), "I spoke to them"))
     team.configure(inbox=server.settings(imap=f"imaps://localhost:{server.tls_port}/Missing"))
     assert "Missing" in doctor(team.daemon, "inbox")
@@ -66,7 +66,7 @@ def test_imap_uses_xoauth2_through_the_proxy_and_replaces_a_rejected_token(env: 
     server.deliver(reply_to(alert, "I spoke to them"))
     eventually(lambda: team.case(1)["state"] == "contacted", "the second reply is read, with STARTTLS")
     log = team.daemon.log.read_text(encoding="utf-8")
-    assert "refuses the login" not in log and not any(token in log for token in identity.issued)
+    assert "rejected the inbox login" not in log and not any(token in log for token in identity.issued)
 
     identity.scopes = {"mail"}
     wrong = secret_file(env, "wrong", "hunter2wrong")

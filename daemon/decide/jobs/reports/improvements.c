@@ -80,10 +80,12 @@ static int reminder_send(Txn *tx, const Improvement *m)
                 return person_notify(tx, m, owner, PHRASE("Improvement due: %title%"), TEXT_NONE,
                                      PHRASE("Due date: %day%. Mark it as done, or set a new date."));
         return outbox_notify_operators(
-                tx, arena_textf(tx->arena,
-                                "Improvement %lld is due, but its owner \"" TEXT_F "\" is no longer in people.csv. "
-                                "Reassign it: closedloopctl improvement update %lld --owner PERSON",
-                                (long long)m->number, TEXT_ARG(m->owner), (long long)m->number));
+                tx,
+                arena_textf(tx->arena,
+                            "the owner of improvement %lld has left\nThe improvement is due, but its owner \"" TEXT_F
+                            "\" is no longer in people.csv. "
+                            "To reassign it, run closedloopctl improvement update %lld --owner PERSON",
+                            (long long)m->number, TEXT_ARG(m->owner), (long long)m->number));
 }
 
 static int improvements_next_due(Txn *tx, void *state UNUSED, WallTime *ret)

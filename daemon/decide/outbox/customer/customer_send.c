@@ -306,15 +306,17 @@ int customer_mail_refusal_report(Session *session, int64_t case_number, WallTime
                 r = outbox_notify_operators_daily(
                         &tx, "customer_refusal_day",
                         arena_join(
-                                tx.arena, TEXT("a mail, perhaps a customer's, was not added to "),
+                                tx.arena,
+                                TEXT("an incoming email was not added to a case\nThe email may be from a "
+                                     "customer. It was not added to "),
                                 case_number > 0
                                         ? arena_textf(tx.arena,
                                                       "case %lld, which is erased or has too many unanswered messages",
                                                       (long long)case_number)
-                                        : TEXT("any case: its reply address is that of somebody who has left, from "
-                                               "before a restore, or damaged"),
-                                TEXT(". Look for it in the inbox; if it came through closedloopctl mail, it was "
-                                     "returned. The log has any others of today")));
+                                        : TEXT("any case, because its reply address is invalid, predates a restore "
+                                               "or belongs to somebody who has left"),
+                                TEXT(". Look for it in the inbox. If it came through closedloopctl mail, it was "
+                                     "returned to the sender. Any other such emails today are only logged.")));
         return cluster_end(&tx, r);
 }
 
@@ -330,8 +332,9 @@ static int hourly_limit_apply(Txn *tx, Delivery *row)
         r = outbox_notify_operators_daily(
                 tx, "customer_limit_day",
                 arena_textf(tx->arena,
-                            "messages to customers have reached customer_messages.per_hour (%lld). Further "
-                            "ones wait, and are dropped after a day. Check whether the responses are genuine",
+                            "hourly limit of messages to customers reached\nMessages to customers have reached "
+                            "customer_messages.per_hour (%lld). Further messages are queued, and are dropped after "
+                            "a day. Check whether the responses are genuine.",
                             (long long)limit));
         row->detail = TEXT("waits: the hourly limit of messages to customers is reached");
         if (r < 0)

@@ -8,6 +8,11 @@
 #define REMEMBERED_FOR span_times(SPAN_DAY, 180) /* A hint that recurs within this time is not mentioned again. */
 #define RESOLVED "resolved: "
 #define SUMMARY_KEY "hints_summarised_at"
+#define HINTS_NOTE "Hints do not make the service unhealthy, and are sent at most once a week."
+
+enum {
+        SUBJECT_BYTES = 65 /* With "closedloopd: ", a mail's subject has at most 78 characters. */
+};
 
 #define IS_SHARED_INSTANCE false
 #define IS_SHARED_SHARED true
@@ -47,23 +52,50 @@ ProblemRow problem_row(NoticeId notice, const char *kind, Text subject, Text det
                              .detail = text_trim(detail) };
 }
 
+/* Returns what has happened, and sets *ret_detail to the rest. A detail of several lines says it in its first line. */
+static Text problem_headline(const ProblemRow *row, Text *ret_detail)
+{
+        Text rest = row->detail, first;
+        const bool has_headline = text_split(&rest, '\n', &first) && rest.data;
+        *ret_detail = has_headline ? rest : row->detail;
+        return has_headline ? first : text_from(notice_row(problem_type_named(row->name)->notice)->subject);
+}
+
+/* Returns `, channel "mail"`, or an empty text for a problem without a subject. */
+static Text problem_place(const ProblemRow *row, Arena *arena)
+{
+        if (row->kind.len == 0)
+                return TEXT("");
+        return arena_textf(arena, ", " TEXT_F " \"" TEXT_F "\"", TEXT_ARG(row->kind), TEXT_ARG(row->subject));
+}
+
 static Text problem_description(const ProblemRow *row, Arena *arena)
 {
-        Buffer b = buffer_in(arena);
-        buffer_put(&b, text_from(notice_row(problem_type_named(row->name)->notice)->subject));
-        if (row->kind.len > 0)
-                buffer_putf(&b, ", " TEXT_F " \"" TEXT_F "\"", TEXT_ARG(row->kind), TEXT_ARG(row->subject));
-        if (row->detail.len > 0)
-                buffer_putf(&b, ": " TEXT_F, TEXT_ARG(row->detail));
-        return buffer_text(&b);
+        Text detail;
+        const Text statement = arena_join(arena, problem_headline(row, &detail), problem_place(row, arena));
+        if (detail.len == 0)
+                return statement;
+        return arena_join(arena, statement, detail.len < row->detail.len ? TEXT(":\n") : TEXT(": "), detail);
+}
+
+/* Returns a note for the operators: a short subject line, then the whole description if it says more. */
+static Text problem_note(const ProblemRow *row, Text prefix, Arena *arena)
+{
+        Text detail;
+        const Text headline = arena_join(arena, prefix, problem_headline(row, &detail));
+        const Text with_place = arena_join(arena, headline, problem_place(row, arena));
+        const Text subject = with_place.len <= SUBJECT_BYTES ? with_place : headline;
+        const Text description = arena_join(arena, prefix, problem_description(row, arena));
+        return text_equal(subject, description) ? subject : arena_join(arena, subject, TEXT("\n"), description);
 }
 
 Text problem_message(const ProblemRow *row, bool is_over, Arena *arena)
 {
         const NoticeRow *notice = notice_row(problem_type_named(row->name)->notice);
-        const Text statement = problem_description(row, arena);
-        return is_over ? arena_join(arena, TEXT(RESOLVED), statement)
-                       : arena_textf(arena, TEXT_F ". %s %s", TEXT_ARG(statement), notice->cause, notice->cure);
+        if (is_over)
+                return problem_note(row, TEXT(RESOLVED), arena);
+        return arena_textf(arena, TEXT_F "\n\n%s\n\nWhat to do: %s", TEXT_ARG(problem_note(row, TEXT(""), arena)),
+                           notice->cause, notice->cure);
 }
 
 /* Loads the problem, and returns 1 if it is open, 0 if not, or a negative errno. *ret is all zeros if it was never
@@ -131,9 +163,7 @@ static int problem_end_and_notify(Txn *tx, const ProblemRow *key, Text prefix, T
                 return r;
         r = problem_forget(tx, &row);
         row.detail = detail;
-        return r < 0 || is_hint(&row) ? r
-                                      : outbox_notify_operators(tx, arena_join(tx->arena, prefix,
-                                                                               problem_description(&row, tx->arena)));
+        return r < 0 || is_hint(&row) ? r : outbox_notify_operators(tx, problem_note(&row, prefix, tx->arena));
 }
 
 int problem_end(Txn *tx, const ProblemRow *key)
@@ -146,17 +176,11 @@ int problem_close(Txn *tx, const ProblemRow *key, const char *why)
         return problem_end_and_notify(tx, key, TEXT("closed, not verified: "), text_from(why));
 }
 
-/* Returns the summary's title: the first sentence of the first hint's detail, which is more specific than its type. */
-static Text summary_title(const ProblemRow *first, int count, Arena *arena)
+static Text summary_note(const ProblemRow *first, int count, Text descriptions, Arena *arena)
 {
-        Buffer b = buffer_in(arena);
-        const char *end = first->detail.data ? memmem(first->detail.data, first->detail.len, ". ", 2) : NULL;
-        if (!text_is(first->kind, "entry")) /* An entry's detail already names its file and line. */
-                buffer_putf(&b, "\"" TEXT_F "\": ", TEXT_ARG(first->subject));
-        buffer_put(&b, end ? (Text){ first->detail.data, (size_t)(end - first->detail.data) } : first->detail);
-        if (count > 1)
-                buffer_putf(&b, " (and %d more)", count - 1);
-        return buffer_text(&b);
+        if (count == 1)
+                return arena_join(arena, problem_message(first, false, arena), TEXT("\n\n" HINTS_NOTE));
+        return arena_textf(arena, "%d new hints to check" TEXT_F "\n\n" HINTS_NOTE, count, TEXT_ARG(descriptions));
 }
 
 int hints_send_weekly_summary(Txn *tx)
@@ -175,7 +199,7 @@ int hints_send_weekly_summary(Txn *tx)
         for (int i = 0; i < count; i++) {
                 if (!is_hint(&rows[i]) || wall_is_set(rows[i].notified_at))
                         continue;
-                buffer_putf(&b, "\n- " TEXT_F, TEXT_ARG(problem_description(&rows[i], tx->arena)));
+                buffer_putf(&b, "\n\n%d. " TEXT_F, listed + 1, TEXT_ARG(problem_description(&rows[i], tx->arena)));
                 if (listed++ == 0)
                         first = &rows[i];
                 rows[i].notified_at = tx->now;
@@ -191,7 +215,5 @@ int hints_send_weekly_summary(Txn *tx)
         r = store_problems_trim(tx->store, wall_sub(tx->now, REMEMBERED_FOR));
         if (r < 0)
                 return r;
-        return outbox_notify_operators(tx, arena_join(tx->arena, summary_title(first, listed, tx->arena),
-                                                      TEXT("\nNew hints, which closedloopctl status explains:"),
-                                                      buffer_text(&b)));
+        return outbox_notify_operators(tx, summary_note(first, listed, buffer_text(&b), tx->arena));
 }
