@@ -38,21 +38,21 @@ static int help_mode(Invocation *invocation);
 static const Mode CHECK_OFFLINE = {
         .purpose = LOAD_TO_CHECK_OFFLINE,
         .run = offline_check_checkout,
-        .usage = "-t --offline [-c DIR]         the same for a checkout, as in CI: needs no secrets, database or network",
+        .usage = "-t --offline [-c DIR]         check without secrets, database or network, for example in CI",
 };
 
 /* The first mode is the default. The options, the usage and the dispatch all come from this table. */
 static const Mode MODES[] = {
-        { .purpose = LOAD_TO_START, .run = service_mode, .usage = "[-c FILE]      run (default " DEFAULT_CONFIG ")" },
+        { .purpose = LOAD_TO_START, .run = service_mode, .usage = "[-c FILE]      run the daemon (default FILE: " DEFAULT_CONFIG ")" },
         { .letter = 't',
           .purpose = LOAD_TO_CHECK,
           .run = offline_check_config,
-          .usage = "-t [-c FILE]   check the configuration and run its scenario tests; problems go to standard error",
+          .usage = "-t [-c FILE]   check the configuration and run its scenario tests; errors go to stderr",
           .offline = &CHECK_OFFLINE },
         { .letter = 'T',
           .purpose = LOAD_TO_PRINT,
           .run = offline_print_config,
-          .usage = "-T [-c FILE]   print the effective configuration, secrets masked" },
+          .usage = "-T [-c FILE]   print the effective configuration with secrets masked" },
         { .letter = 'V', .name = "version", .run = version_mode, .usage = "-V             print the version" },
         { .name = "verify",
           .takes_file = true,
@@ -67,7 +67,7 @@ static const Mode MODES[] = {
           .takes_file = true,
           .purpose = LOAD_TO_RECOVER,
           .run = offline_repeat_erasures,
-          .usage = "[-c FILE] --forget LIST       repeat the erasures in LIST at the next start" },
+          .usage = "[-c FILE] --forget LIST       reapply the erasures in LIST at the next start" },
         { .name = "stories", .takes_file = true, .run = offline_run_scenarios },
         { .letter = 'h', .name = "help", .run = help_mode },
 };

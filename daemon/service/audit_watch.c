@@ -192,7 +192,7 @@ void source_findings_problems(const SourceFindings *s, const Config *config, Wal
         if (s->open.count > 0)
                 problems_add_of_source(list, NOTICE_AUDIT_MISSING, FAULT, s->row.source,
                                        audit_missing_text(&s->open, list->arena), WALL_NONE);
-        problems_add_of_source(list, NOTICE_CASES_UNNOTIFIED, "a silence, or the configuration", s->row.source,
+        problems_add_of_source(list, NOTICE_CASES_UNNOTIFIED, "a silence or the configuration", s->row.source,
                                unnotified_text(&s->unnotified, list->arena), WALL_NONE);
         if (audit_source_is_removed(&s->row, config))
                 problems_add_of_source(list, NOTICE_SOURCE_REMOVED, "the configuration", s->row.source,
@@ -346,7 +346,7 @@ static void on_automatic_audit_done(void *userdata)
         const AuditReport *report = &w->request.report;
         const MonoTime now = clock_mono();
         const Span rest = { MAX_OF(w->backoff.us, mono_since(now, w->started_at).us * 100) };
-        notice_log(NOTICE_AUDIT_DONE, ABOUT_NOTHING, "%zu records, %lld missing%s", report->records,
+        notice_log(NOTICE_AUDIT_DONE, ABOUT_NOTHING, "records checked: %zu, missing: %lld%s", report->records,
                    (long long)report->outcomes[AUDIT_MISSING], report->is_incomplete ? "; incomplete" : "");
         w->retry_at = report->is_incomplete ? mono_add(now, w->backoff) : now;
         w->recheck_at = mono_add(now, rest);

@@ -49,7 +49,7 @@ static int on_output(sd_event_source *source UNUSED, int fd, uint32_t revents UN
 
 static int on_deadline(sd_event_source *source UNUSED, uint64_t usec UNUSED, void *userdata)
 {
-        audition_end(userdata, "together they take more than a minute");
+        audition_end(userdata, "they take more than a minute in total");
         return 0;
 }
 

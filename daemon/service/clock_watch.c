@@ -58,12 +58,12 @@ bool clock_note(ClockWatch *c, const Batch *batch)
         Text words = clock_words(&c->doubt, arena), hold = span_text(arena, batch->config->clock.hold);
         if (batch->result.clock_news == DOUBT_BEGAN)
                 notice_log(batch->config->postgresql.conninfo.data ? NOTICE_DATABASE_CLOCK : NOTICE_CLOCK_DOUBT,
-                           ABOUT_NOTHING, TEXT_F ". Reminders and escalations are held, at most " TEXT_F,
+                           ABOUT_NOTHING, TEXT_F ". Reminders and escalations are held for at most " TEXT_F,
                            TEXT_ARG(words), TEXT_ARG(hold));
         else if (batch->result.clock_news == DOUBT_ENDED)
                 notice_log(NOTICE_CLOCK_AGAIN, ABOUT_NOTHING, "%s", doubt_end_text(c->doubt.end));
         else if (batch->result.clock_news == DOUBT_SET)
-                notice_log(NOTICE_CLOCK_SET, ABOUT_NOTHING, TEXT_F ", and it is synchronised", TEXT_ARG(words));
+                notice_log(NOTICE_CLOCK_SET, ABOUT_NOTHING, TEXT_F ", and it is now synchronised", TEXT_ARG(words));
         return (batch->result.clock_news == DOUBT_BEGAN && !c->doubt.is_resumed) ||
                batch->result.clock_news == DOUBT_SET;
 }

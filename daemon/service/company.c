@@ -65,7 +65,7 @@ void company_tick(Service *s)
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
         const Text skew = skew_words(arena);
         if (skew.data && !s->told_skew)
-                notice_log(NOTICE_CLOCK_APART, ABOUT_NOTHING, "it is " TEXT_F, TEXT_ARG(skew));
+                notice_log(NOTICE_CLOCK_APART, ABOUT_NOTHING, "this machine's clock is " TEXT_F, TEXT_ARG(skew));
         if (service_files_differ(s) && !s->told_difference)
                 notice_log(NOTICE_CONFIG_DIFFERS, ABOUT_NOTHING, "local version " TEXT_F ", active version " TEXT_F,
                            TEXT_ARG(s->own->edition.mark), TEXT_ARG(s->config->edition.mark));

@@ -85,13 +85,16 @@ static Text notice_text(const FatalFailure *failure, Arena *arena)
         buffer_putf(&b, "closedloopd has stopped: %s.\n", row->subject); /* The first line is the subject. */
         if (postgresql->conninfo.data)
                 buffer_putf(&b,
-                            "Instance \"" TEXT_F "\" on %s sends no alerts until it runs again; check whether the "
-                            "other instances do. ",
+                            "Instance \"" TEXT_F "\" on %s sends no alerts until it is running again. Check that "
+                            "the other instances are working. ",
                             TEXT_ARG(postgresql->instance), host);
         else
-                buffer_putf(&b, "No alerts are sent until it runs again on %s; responses wait in Kafka. ", host);
+                buffer_putf(&b,
+                            "No alerts are sent until it is running again on %s. New responses are kept in "
+                            "Kafka. ",
+                            host);
         buffer_putf(&b, "The error was: " TEXT_F ". %s ", TEXT_ARG(text_trim(failure->detail)), row->cure);
-        buffer_put_literal(&b, "Check the result with closedloopctl doctor. This notice is sent at most once a day.");
+        buffer_put_literal(&b, "Afterwards, run closedloopctl doctor. This notification is sent at most once a day.");
         return buffer_text(&b);
 }
 
@@ -106,7 +109,7 @@ static void on_sent(void *userdata, Delivery *d)
         sending->may_have_arrived |= d->fate.kind == FATE_ACCEPTED || d->fate.is_unknown;
         if (d->fate.kind != FATE_ACCEPTED)
                 notice_log(NOTICE_FAILURE_UNREPORTED, about_channel(d->channel),
-                           "to \"" TEXT_F "\" over channel \"" TEXT_F "\": %s", TEXT_ARG(d->recipient),
+                           "to \"" TEXT_F "\" on channel \"" TEXT_F "\": %s", TEXT_ARG(d->recipient),
                            TEXT_ARG(d->channel), d->fate.detail);
         direct_notice_continue(sending->notifier, d);
 }
@@ -157,8 +160,9 @@ void failure_notice_send(const FatalFailure *failure)
                 return;
         if (!stamp_write(&stamp, wall_add(now, SPAN_DAY))) {
                 notice_log(NOTICE_FAILURE_UNREPORTED, ABOUT_NOTHING,
-                           "no stamp file is known to survive a restart, neither \"%s\" nor \"%s\"", stamp.state_path,
-                           stamp.runtime_path);
+                           "neither \"%s\" nor \"%s\" is known to survive a restart, so the daily limit cannot be "
+                           "recorded",
+                           stamp.state_path, stamp.runtime_path);
                 return;
         }
 

@@ -46,7 +46,8 @@ static bool reload_check(const Config *config)
         Change change;
         const int r = change_look(config, clock_wall(), arena, &change);
         if (r == -EACCES)
-                fputs("warning: this user may not read the active configuration, so nothing was compared with it\n",
+                fputs("warning: this user cannot read the active configuration, so the files were not compared with "
+                      "it\n",
                       stderr);
         if (r < 0) /* There is no active configuration to compare with. */
                 return true;
@@ -54,7 +55,10 @@ static bool reload_check(const Config *config)
         const bool is_refused = change.policies.data != NULL;
         Text objection;
         if (change_check(&change, false, arena, &objection) < 0)
-                fprintf(stderr, "%s" TEXT_F, is_refused ? "" : "warning: a reload will ask whether this is meant\n",
+                fprintf(stderr, "%s" TEXT_F,
+                        is_refused ? ""
+                                   : "warning: a reload will ask you to confirm this "
+                                     "change\n",
                         TEXT_ARG(objection));
         return !is_refused;
 }
@@ -81,7 +85,8 @@ int offline_check_config(Invocation *invocation)
 
 static void unchecked_print(const Config *config)
 {
-        fputs("notice: not checked offline; closedloopd -t on the server checks these:\n", stderr);
+        fputs("notice: the following are not checked offline; run closedloopd -t on the server to check them:\n",
+              stderr);
         for (size_t i = 0; i < config->unchecked_count; i++)
                 fprintf(stderr, "    " TEXT_F "\n", TEXT_ARG(config->unchecked[i]));
         fputs("    the differences from the running configuration, such as a changed policy without a new version\n",

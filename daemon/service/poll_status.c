@@ -13,8 +13,8 @@ static PollRow poll_row_find(const Service *s, const Source *source)
 void poll_problems_add(const Service *s, const Source *source, Problems *list)
 {
         const PollRow row = poll_row_find(s, source);
-        problems_add_of_source(list, NOTICE_POLL_FAILED, "the survey platform, or the source's poll", source->name,
-                               arena_text(list->arena, row.error), row.failing_since);
+        problems_add_of_source(list, NOTICE_POLL_FAILED, "the survey platform or the source's poll options",
+                               source->name, arena_text(list->arena, row.error), row.failing_since);
 }
 
 void poll_status(const Service *s, JsonWriter *w)

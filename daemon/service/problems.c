@@ -73,14 +73,14 @@ static NoticeId failing_channel_notice(const ChannelView *view)
 static const char *channel_problem_culprit(NoticeId notice)
 {
         if (notice == NOTICE_WEBHOOK_PAGE)
-                return "the channel's url, or a proxy";
+                return "the channel's url or a proxy";
         if (notice == NOTICE_CHANNEL_GONE)
-                return "the receiver, or an address";
+                return "the receiver or the recipient's address";
         if (notice == NOTICE_DELIVERY_REFUSED)
-                return "the channel, or an address";
+                return "the channel or the recipient's address";
         if (notice == NOTICE_CHANNEL_BLOCKED)
-                return "the channel's login, or its account's quota";
-        return "the receiver, or the network";
+                return "the channel's login or the account's quota";
+        return "the receiver or the network";
 }
 
 static void channel_problems_add(const Service *s, const ChannelView *view, Problems *list)
@@ -125,7 +125,7 @@ static void outbox_problems_add(const Service *s, Problems *list)
         for (size_t place = 0; channels_view(s->channels, &place, list->arena, &view);)
                 channel_problems_add(s, &view, list);
         if (list->count == others && wall_is_set(oldest))
-                problems_add(list, NOTICE_DELIVERIES_LATE, "a slow receiver, or a channel's rate_limit", TEXT_NONE,
+                problems_add(list, NOTICE_DELIVERIES_LATE, "a slow receiver or a channel's rate_limit", TEXT_NONE,
                              oldest);
         if (lost->count == 0 || overview_predates_dismissal(s))
                 return;
@@ -139,7 +139,8 @@ static void outbox_problems_add(const Service *s, Problems *list)
                 buffer_put_count(&b, lost->erasures, "erasure");
                 buffer_put_literal(&b, " failed");
         }
-        problems_add(list, NOTICE_DELIVERIES_GIVEN_UP, "a channel, or an address", buffer_text(&b), lost->since)
+        problems_add(list, NOTICE_DELIVERIES_GIVEN_UP, "a channel or a recipient's address", buffer_text(&b),
+                     lost->since)
                 ->reply = text_from(lost->reply);
 }
 
@@ -148,11 +149,11 @@ static void customer_message_problems_add(const Overview *o, Problems *list)
         const CustomerFault *sender = &o->customer_faults[CUSTOMER_FAULT_SENDER],
                             *addresses = &o->customer_faults[CUSTOMER_FAULT_ADDRESSES];
         if (wall_is_set(sender->since))
-                problems_add(list, NOTICE_SENDER_REFUSED, "the sender's domain, or its account", sender->detail,
+                problems_add(list, NOTICE_SENDER_REFUSED, "the sender's domain or account", sender->detail,
                              sender->since);
         if (wall_is_set(addresses->since))
-                problems_add(list, NOTICE_CUSTOMERS_UNREACHED, "sources.d, the survey, or the relay", addresses->detail,
-                             addresses->since);
+                problems_add(list, NOTICE_CUSTOMERS_UNREACHED, "sources.d, the survey or the mail relay",
+                             addresses->detail, addresses->since);
 }
 
 static void source_problems_add(const Service *s, size_t index, Problems *list)
@@ -163,7 +164,7 @@ static void source_problems_add(const Service *s, size_t index, Problems *list)
                                             NOTICE_TIME_SHIFTED };
         const Source *source = &s->config->sources[index];
         for (size_t i = 0; i < COUNT_OF(misfits); i++) {
-                problems_add_of_source(list, misfits[i], "sources.d, or the survey", source->name,
+                problems_add_of_source(list, misfits[i], "sources.d or the survey", source->name,
                                        feed_misfits(s->feed, index, misfits[i], list->arena), WALL_NONE);
                 if (fit_is_proven(feed_fit(s->feed, index), misfits[i]))
                         problems_add_recovery(list, misfits[i], source->name);
@@ -177,7 +178,7 @@ static void oauth_problems_add(const Config *config, Problems *list)
         for (size_t i = 0; i < config->oauth_client_count; i++) {
                 Text error = oauth_error(&config->oauth_clients[i], list->arena);
                 if (error.data)
-                        problems_add(list, NOTICE_OAUTH_FAILED, "the identity provider, or the oauth settings", error,
+                        problems_add(list, NOTICE_OAUTH_FAILED, "the identity provider or the oauth settings", error,
                                      WALL_NONE);
         }
 }
@@ -187,11 +188,11 @@ static void reply_problems_add(const Service *s, Problems *list)
         const char *inbox = mail_door_state(s->mail);
         const char *const chats[] = { telegram_door_state(s->telegram), slack_socket_state(s->slack) };
         if (inbox)
-                problems_add(list, mail_door_notice(s->mail), "the inbox settings, or the mail server",
-                             text_from(inbox), WALL_NONE);
+                problems_add(list, mail_door_notice(s->mail), "the inbox settings or the mail server", text_from(inbox),
+                             WALL_NONE);
         for (size_t i = 0; i < COUNT_OF(chats); i++)
                 if (chats[i])
-                        problems_add(list, NOTICE_ANSWERS_UNREACHABLE, "the channel, or the network",
+                        problems_add(list, NOTICE_ANSWERS_UNREACHABLE, "the channel or the network",
                                      text_from(chats[i]), WALL_NONE);
 }
 
@@ -201,11 +202,11 @@ static void machine_problems_add(const Service *s, Problems *list)
         if (memory_limit() < MEMORY_ENOUGH)
                 problems_add(
                         list, NOTICE_MEMORY_LITTLE, "the unit's or the container's limits",
-                        arena_textf(list->arena, "the service may use %lld MiB", (long long)(memory_limit() >> 20)),
+                        arena_textf(list->arena, "the memory limit is %lld MiB", (long long)(memory_limit() >> 20)),
                         WALL_NONE);
         if (wall_is_set(feed.dying_since))
-                problems_add(list, NOTICE_DIES_OFTEN, "this machine's memory, or this program",
-                             arena_textf(list->arena, "the service has crashed %lld times in a row and was restarted",
+                problems_add(list, NOTICE_DIES_OFTEN, "this machine's memory or a bug in closedloopd",
+                             arena_textf(list->arena, "the service crashed %lld times in a row and was restarted",
                                          (long long)feed.deaths),
                              feed.dying_since);
 }
@@ -222,7 +223,7 @@ static void kafka_problems_add(const Service *s, Problems *list)
                 problems_add(list, NOTICE_PARTITIONS_UNREAD, "another consumer in kafka.group",
                              arena_textf(list->arena, "%lld unassigned", (long long)feed.unread), WALL_NONE);
         if (feed.is_full)
-                problems_add(list, NOTICE_DEAD_LETTERS_FULL, "the producer, or store.dead_letters", TEXT_NONE,
+                problems_add(list, NOTICE_DEAD_LETTERS_FULL, "the producer or store.dead_letters", TEXT_NONE,
                              WALL_NONE);
 }
 
@@ -242,12 +243,13 @@ static void data_problems_add(const Overview *o, Problems *list)
 {
         const Text stranded = consistency_text(&o->consistency.found, list->arena);
         if (stranded.len > 0)
-                problems_add(list, NOTICE_INCONSISTENT, "this program, or a manual database edit", stranded, WALL_NONE);
+                problems_add(list, NOTICE_INCONSISTENT, "a bug in closedloopd or a manual database edit", stranded,
+                             WALL_NONE);
         if (o->consistency.shared_ids.cases > 0)
-                problems_add(list, NOTICE_CUSTOMER_SHARED, "sources.d, or the survey",
+                problems_add(list, NOTICE_CUSTOMER_SHARED, "sources.d or the survey",
                              shared_customer_ids_text(&o->consistency.shared_ids, list->arena), WALL_NONE);
         if (o->counts.poison > 0)
-                problems_add(list, NOTICE_POISON, "this program",
+                problems_add(list, NOTICE_POISON, "a bug in closedloopd",
                              arena_textf(list->arena,
                                          "%lld record%s a decision; see closedloopctl dead-letters for the offsets",
                                          (long long)o->counts.poison, o->counts.poison > 1 ? "s need" : " needs"),
@@ -302,12 +304,12 @@ static void maintenance_problems_add(const Service *s, Problems *list)
                              s->overview.drill.began_at);
         const ProblemRow *no_backup = problems_find_stored(list, NOTICE_BACKUP_FAILED, TEXT(""));
         if (backup.data)
-                problems_add(list, NOTICE_BACKUP_FAILED, "the backup directory, or its timer", backup, WALL_NONE);
+                problems_add(list, NOTICE_BACKUP_FAILED, "the backup directory or the backup timer", backup, WALL_NONE);
         else if (no_backup && (service_is_shared(s) || wall_before(clock_wall(), no_backup->since) ||
                                wall_before(wall_sub(no_backup->since, SPAN_MINUTE), s->maintenance.last_backup.at)))
                 problems_add_recovery(list, NOTICE_BACKUP_FAILED, TEXT(""));
         if (service_skipped_absences(s).data)
-                problems_add(list, NOTICE_ABSENCES_SKIPPED, "the absence file, or the memory limit",
+                problems_add(list, NOTICE_ABSENCES_SKIPPED, "the absence file or the memory limit",
                              service_skipped_absences(s), WALL_NONE);
         if (s->own->rescued.data)
                 problems_add(list, NOTICE_PART_KEPT, "the configuration", s->own->rescued, WALL_NONE);
@@ -361,16 +363,17 @@ Problems service_problems(const Service *s, Arena *arena)
         NoticeId id;
         const Text words = text_from(committer_trouble(s->committer, &id));
         if (words.len > 0)
-                problems_add(&list, id, service_is_shared(s) ? "PostgreSQL, or the network" : "this machine's disk",
+                problems_add(&list, id, service_is_shared(s) ? "PostgreSQL or the network" : "this machine's disk",
                              id == NOTICE_STORE_WAITING ? arena_join(arena, words, database_failure_advice(s)) : words,
                              WALL_NONE);
         if (s->descriptor_ticks > 0)
-                problems_add(&list, NOTICE_DESCRIPTORS_OUT, "this process, or its limit", TEXT_NONE, WALL_NONE);
+                problems_add(&list, NOTICE_DESCRIPTORS_OUT, "this process or its open file limit", TEXT_NONE,
+                             WALL_NONE);
         oauth_problems_add(s->config, &list);
         kafka_problems_add(s, &list);
         if (s->clock.doubt.is_open)
                 problems_add(&list, service_is_shared(s) ? NOTICE_DATABASE_CLOCK : NOTICE_CLOCK_DOUBT,
-                             service_is_shared(s) ? "the database's machine" : "this machine's clock",
+                             service_is_shared(s) ? "the database server" : "this machine's clock",
                              clock_words(&s->clock.doubt, arena), WALL_NONE);
         for (size_t i = 0; i < s->config->source_count; i++)
                 source_problems_add(s, i, &list);
@@ -410,8 +413,8 @@ static void on_problem_news_stored(void *userdata)
 static void ended_problems_note_losses_and_audit(Service *s, ProblemNews *news)
 {
         static const char SKIPPED[] =
-                "new records are read correctly; closedloopctl audit shows what became of the earlier ones";
-        static const char UNREAD[] = "reading has resumed; records that Kafka dropped unread must be sent again";
+                "new records are being read correctly; closedloopctl audit shows what happened to the earlier ones";
+        static const char UNREAD[] = "consuming has resumed; records that expired unread must be sent again";
         static const char *const REMAINING[NOTICE_MAX] = {
                 [NOTICE_NOTHING_JUDGED] = SKIPPED,
                 [NOTICE_FIELD_MISSING] = SKIPPED,
@@ -420,11 +423,11 @@ static void ended_problems_note_losses_and_audit(Service *s, ProblemNews *news)
                 [NOTICE_KAFKA_OFFSET_GONE] = UNREAD,
                 [NOTICE_KAFKA_TOPIC_REPLACED] = UNREAD,
                 [NOTICE_KAFKA_OTHER_CLUSTER] =
-                        "unread responses that are only on the former cluster must be sent again",
-                [NOTICE_ID_CONFLICT] =
-                        "the source has changed; the responses that conflicted open a case only in a replay",
-                [NOTICE_WEBHOOK_REFUSED] = "webhooks are accepted again; the platform has to resend the refused ones",
-                [NOTICE_WEBHOOK_PAGE] = "earlier notifications were not resent: see closedloopctl cases --open",
+                        "unread responses that exist only on the previous cluster must be sent again",
+                [NOTICE_ID_CONFLICT] = "the source has changed; replay the conflicting responses to open their cases",
+                [NOTICE_WEBHOOK_REFUSED] = "webhooks are being accepted again; the platform must resend the "
+                                           "rejected ones",
+                [NOTICE_WEBHOOK_PAGE] = "earlier notifications were not resent; see closedloopctl cases --open",
         };
         for (; news; news = news->next) {
                 const char *remaining = news->is_over ? REMAINING[news->type->notice] : NULL;

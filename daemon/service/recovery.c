@@ -42,8 +42,8 @@ int recovery_restore(const Config *config, const char *backup, Arena *arena, Tex
         const char *path = config->sqlite_path.data;
         if (config->postgresql.conninfo.data) {
                 *ret_message =
-                        TEXT("the database is in PostgreSQL: stop all instances, and restore it with pg_restore. "
-                             "A SQLite file goes into an empty database with closedloopctl migrate-store --from "
+                        TEXT("the database is in PostgreSQL. Stop all instances and restore it with pg_restore. To "
+                             "import a SQLite file into an empty database, run closedloopctl migrate-store --from "
                              "FILE. Nothing was changed");
                 return -ENOTSUP;
         }
@@ -76,13 +76,14 @@ int recovery_add_to_erasure_journal(const Config *config, const char *file, Aren
                 return r;
         struct stat info; /* Act as the directory's owner, so that the daemon can read and replace the journal. */
         if (stat(directory, &info) < 0 || (geteuid() == 0 && (setegid(info.st_gid) < 0 || seteuid(info.st_uid) < 0)))
-                return failure_describe(-errno, "act as the owner of", directory, arena, ret_message);
+                return failure_describe(-errno, "switch to the owner of", directory, arena, ret_message);
         unsigned line = 0;
         r = erasure_journal_add(config->sqlite_path, text_decode(arena, ids), clock_wall(), &line);
         if (line > 0) {
                 *ret_message = arena_textf(arena,
-                                           "%s:%u: expected the past time of the erasure and an ID, as in \"2026-01-31 "
-                                           "09:30+01:00 c-4711\"; the time keeps later complaints. Nothing was changed",
+                                           "%s:%u: expected the time of the original erasure and a customer ID, "
+                                           "such as \"2026-01-31 09:30+01:00 c-4711\". Complaints made after that "
+                                           "time are kept. Nothing was changed",
                                            file, line);
                 return r;
         }
@@ -90,8 +91,9 @@ int recovery_add_to_erasure_journal(const Config *config, const char *file, Aren
                 return failure_describe(r, "update the erasure journal in", directory, arena, ret_message);
         *ret_message =
                 arena_textf(arena,
-                            "customer IDs recorded: %d. The next start erases what is stored under exactly these "
-                            "IDs, before it sends anything. Afterwards, check each with closedloopctl forget --plan",
+                            "customer IDs recorded: %d. At the next start, all data stored under these exact IDs is "
+                            "erased before anything is sent. Afterwards, check each ID with closedloopctl forget "
+                            "--plan",
                             r);
         return 0;
 }

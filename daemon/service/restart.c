@@ -43,7 +43,7 @@ void restart_problems_add(const Service *s, Problems *list)
                 const char *text;
         } effects[] = {
                 { own->web.listen.data && !own->web.url.data, "notifications have no links" },
-                { own->customers.channel && !own->customers.url.data, "messages to customers wait" },
+                { own->customers.channel && !own->customers.url.data, "messages to customers are held" },
                 { own->intake_listen.data && !s->intake_web && !s->pages, "survey webhooks are not received" },
         };
         Buffer b = buffer_in(list->arena);
@@ -52,7 +52,8 @@ void restart_problems_add(const Service *s, Problems *list)
                         buffer_putf(&b, "%s%s", b.len > 0 ? "; " : "until then, ", effects[i].text);
         const Text stale = restart_stale_credentials(own, list->arena);
         if (stale.data)
-                buffer_putf(&b, "%sthe service cannot read the changed " TEXT_F ", and still uses the previous secret",
+                buffer_putf(&b,
+                            "%sthe service cannot read the changed " TEXT_F " and is still using the previous secret",
                             b.len > 0 ? "; " : "", TEXT_ARG(stale));
         if (b.len > 0)
                 problems_add(list, NOTICE_RESTART_NEEDED, "a pending restart", buffer_text(&b), WALL_NONE);

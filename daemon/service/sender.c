@@ -56,9 +56,9 @@ static void failure_log(const Delivery *d)
                    : d->fate.kind == FATE_PERMANENT ? NOTICE_DELIVERY_REFUSED
                                                     : NOTICE_DELIVERY_FAILED,
                    about_delivery(number, d->row, d->channel),
-                   "delivery %lld of case %lld to \"" TEXT_F "\" over channel \"" TEXT_F "\", try %d: %s%s",
+                   "delivery %lld of case %lld to \"" TEXT_F "\" on channel \"" TEXT_F "\", attempt %d: %s%s",
                    (long long)d->row, (long long)number, TEXT_ARG(d->recipient), TEXT_ARG(d->channel), d->attempts + 1,
-                   d->fate.detail, has_text ? "; closedloopctl deliveries shows the receiver's text" : "");
+                   d->fate.detail, has_text ? "; closedloopctl deliveries shows the receiver's error text" : "");
 }
 
 static void news_log(const Delivery *d, const ChannelNews *news)
@@ -209,12 +209,12 @@ const char *sender_test(Sender *s, const Config *config, Text channel_name, Text
         if (of_customers && (!plan->channel || (channel != plan->channel && channel != plan->channel->original)))
                 return plan->channel ? "this channel is not customer_messages.channel" : "customer_messages is not configured";
         if (of_customers && !plan->url.data)
-                return "the customer's page is served only after a restart";
+                return "a restart is needed to serve the customer's page";
         channel = of_customers ? plan->channel : channel;
         Arena *memory = arena_new(4096);
         if (of_customers && !channel_addresses_by_email(channel) && !phone_normalise(reader->phone, plan->calling_code, memory).data) {
                 (void)arena_free(memory);
-                return "this person has no phone number that can get an SMS";
+                return "this person has no phone number that can receive an SMS";
         }
         TestSend *t = arena_new_of(memory, TestSend);
         About about = { .config = config_ref(config), .channel = channel, .reader = reader };

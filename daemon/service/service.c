@@ -214,7 +214,7 @@ static void service_reload(Service *s, ReloadWish wish, ReloadDone done, void *u
                 CLEANUP(arena_freep) Arena *scratch = arena_new(1024);
                 const char *trouble = committer_trouble(s->committer, NULL);
                 done(userdata, RELOAD_LATER,
-                     arena_textf(scratch, "the last reload is not done yet%s%s", *trouble ? "; the database: " : "",
+                     arena_textf(scratch, "the previous reload has not finished yet%s%s", *trouble ? "; database error: " : "",
                                  trouble),
                      TEXT_NONE, NULL);
                 return;
@@ -228,7 +228,7 @@ static void service_reload(Service *s, ReloadWish wish, ReloadDone done, void *u
                 (void)sd_notifyf(0, "RELOADING=1\nMONOTONIC_USEC=%lld", (long long)clock_mono().us);
         int r = config_reload(s->own, s->config->known_people, clock_wall(), report, &reload->config);
         if (r >= 0 && service_is_shared(s) != (reload->config->postgresql.conninfo.data != NULL)) {
-                report_error(report, text_from(s->config_path), 0, "changing the database type needs a restart");
+                report_error(report, text_from(s->config_path), 0, "changing the database type requires a restart");
                 report->restart_keys = TEXT("store.postgresql");
                 r = -EINVAL;
         }

@@ -263,7 +263,7 @@ static void on_ready(void *userdata, WebRequest *r)
 
 static void on_other(void *userdata UNUSED, WebRequest *r)
 {
-        web_answer(r, 404, WEB_PLAIN, TEXT("there is /healthz, /readyz and /metrics\n"), NULL);
+        web_answer(r, 404, WEB_PLAIN, TEXT("not found; try /healthz, /readyz or /metrics\n"), NULL);
 }
 
 const WebRoute SERVICE_PAGES[] = {
@@ -314,7 +314,7 @@ void service_notify(Service *s, const char *state)
         buffer_putf(&b, " open, %lld overdue; ", (long long)s->overview.counts.overdue);
         buffer_put_count(&b, (int64_t)channels_load(s->channels).count, "message");
         const char *store = committer_trouble(s->committer, NULL);
-        buffer_putf(&b, " on the way%s%s%s", s->clock.doubt.is_open ? "; CLOCK IN DOUBT, escalations are held" : "",
+        buffer_putf(&b, " pending%s%s%s", s->clock.doubt.is_open ? "; CLOCK IN DOUBT, escalations are held" : "",
                     store[0] ? "; DATABASE: " : "", store);
         uint64_t words = text_hash(buffer_text(&b));
         if (words != s->notified)

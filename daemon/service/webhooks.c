@@ -116,7 +116,7 @@ static const char *write_error_reason(int error)
 {
         switch (error) {
         case -EACCES:
-                return "not allowed to write to the Kafka topic";
+                return "no permission to write to the Kafka topic";
         case -EBUSY:
                 return "too many webhooks are waiting for Kafka";
         case -ENOENT:
@@ -164,7 +164,7 @@ static void on_authenticated_post(Webhooks *w, const Source *source, WebRequest 
                 request_refuse_authenticated(w, counts_find_or_add(w, source), r, 400, "the body is empty");
         else if (MIN_OF(r->body.len, value.len) > source->limits.bytes_max)
                 request_refuse_authenticated(w, counts_find_or_add(w, source), r, 413,
-                                             "the form exceeds the source's limits.bytes even without its files");
+                                             "the form exceeds the source's limits.bytes even without its attachments");
         else if (w->is_stopping)
                 request_refuse_authenticated(w, counts_find_or_add(w, source), r, 503, "the service is stopping");
         else
@@ -181,14 +181,16 @@ static void on_unknown_path(Webhooks *w, WebRequest *r)
                 if (!source->webhook || !r->is_post || survey_webhook_check(source->webhook, r, clock_wall()))
                         continue;
                 const Text name = r->path.len <= 64 && text_is_word(r->path, "-_./%") ? r->path : TEXT("...");
-                const Text reason = arena_textf(
-                        r->arena, "sent to /intake/" TEXT_F ", which no source has; the address is /intake/" TEXT_F,
-                        TEXT_ARG(name), TEXT_ARG(source->name));
+                const Text reason =
+                        arena_textf(r->arena,
+                                    "sent to /intake/" TEXT_F ", which matches no source; the correct address is "
+                                    "/intake/" TEXT_F,
+                                    TEXT_ARG(name), TEXT_ARG(source->name));
                 web_refund(r);
                 request_refuse_authenticated(w, counts_find_or_add(w, source), r, 503, reason.data);
                 return;
         }
-        web_answer(r, 404, WEB_PLAIN, TEXT("no source of this name has a webhook\n"), NULL);
+        web_answer(r, 404, WEB_PLAIN, TEXT("no source with this name has a webhook\n"), NULL);
 }
 
 /* Authenticates and handles a POST. With the Standard Webhooks scheme a ping needs no valid signature, because
@@ -216,7 +218,7 @@ static void on_request(void *userdata, WebRequest *r)
         else if (r->is_head) /* Intercom validates a new URL with a HEAD request */
                 web_answer(r, 200, WEB_PLAIN, TEXT("ok\n"), NULL);
         else
-                web_answer(r, 405, WEB_PLAIN, TEXT("only HEAD and POST\n"), ALLOW);
+                web_answer(r, 405, WEB_PLAIN, TEXT("only HEAD and POST are allowed\n"), ALLOW);
 }
 
 /* Returns the most bytes that the request's body may have. An unknown path gets the largest limit of any source. A
@@ -248,7 +250,8 @@ static void on_refused_by_server(void *userdata, const WebRequest *r, unsigned s
 static void on_readiness_probe(void *userdata, WebRequest *r)
 {
         const Webhooks *w = userdata;
-        web_answer(r, w->is_stopping ? 503 : 200, WEB_PLAIN, w->is_stopping ? TEXT("not now\n") : TEXT("ok\n"), NULL);
+        web_answer(r, w->is_stopping ? 503 : 200, WEB_PLAIN,
+                   w->is_stopping ? TEXT("temporarily unavailable\n") : TEXT("ok\n"), NULL);
 }
 
 const WebRoute WEBHOOK_ROUTES[] = {
@@ -285,10 +288,10 @@ void webhooks_warn_of_addresses(const Config *before, const Config *next, Buffer
                 const Source *successor = renamed_webhook_source_find(old, before, next);
                 buffer_putf(words, "warning: the webhook address /intake/" TEXT_F, TEXT_ARG(old->name));
                 if (successor)
-                        buffer_putf(words, " becomes /intake/" TEXT_F ": change it on the survey platform\n",
+                        buffer_putf(words, " becomes /intake/" TEXT_F "; update it on the survey platform\n",
                                     TEXT_ARG(successor->name));
                 else
-                        buffer_put_literal(words, " is removed: responses sent to it are refused\n");
+                        buffer_put_literal(words, " is removed, so responses sent to it will be rejected\n");
         }
 }
 
@@ -339,7 +342,7 @@ bool webhooks_is_idle(const Webhooks *w)
 
 void webhooks_add_problems(const Webhooks *w, const Source *source, WallTime dismissed_at, Problems *list)
 {
-        static const char FAULT[] = "the sender, the source's webhook, or Kafka";
+        static const char FAULT[] = "the sender, the source's webhook settings or Kafka";
         const SourceCounts *c = source->webhook ? counts_find(w, source->name) : NULL;
         if (!source->webhook || (c && c->accepted > 0 && !c->is_failing))
                 problems_add_recovery(list, NOTICE_WEBHOOK_REFUSED, source->name);

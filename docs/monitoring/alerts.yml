@@ -56,7 +56,7 @@ groups:
         for: 5m
         labels: { severity: page }
         annotations:
-          summary: "{{ $value }} flagged responses of source {{ $labels.source }} reached nobody"
+          summary: "{{ $value }} flagged responses of source {{ $labels.source }} triggered no alert"
           description: "closedloopctl audit lists them with the cause. --repair sends the alerts; --dismiss accepts the loss."
 
       - alert: ClosedloopFunnelImplausible
@@ -64,7 +64,7 @@ groups:
         for: 5m
         labels: { severity: ticket }
         annotations:
-          summary: "Unusually many responses from {{ $labels.source }} cause no alert"
+          summary: "Unusually many responses from {{ $labels.source }} trigger no alert"
           description: "closedloopctl status names the setting to check. If this is intended, run closedloopctl audit --dismiss."
 
       - alert: ClosedloopAuditOverdue

@@ -513,13 +513,13 @@ def is_operator_text(difference, pattern):
 @intended()
 def notice_explains_resending(difference):
     """A notice of a failing channel says what becomes of its messages, and gives long outages in hours or days."""
-    return is_operator_text(difference, r"A message fails after channel\.give_up|(works again after|has not worked for) \d+ (h|day)")
+    return is_operator_text(difference, r"Delivery is retried until channel\.give_up|(works again after|has been failing for) \d+ (h|day)")
 
 
 @intended()
 def clock_notice_omits_uptime(difference):
     """The distance of a clock that is behind no longer includes the machine's uptime."""
-    return is_operator_text(difference, "before the newest time in the")
+    return is_operator_text(difference, "behind the latest time in the")
 
 
 @intended()
@@ -540,7 +540,7 @@ def outage_delays_messages(difference):
 def reworded_notice_has_another_jitter(difference):
     """A notice's ID comes from its text, and the jitter of its retries from its ID. So a channel is probed at other moments."""
     messages = (json.loads(line) for line in difference.dump if line.startswith('{"record":"message"') and '"kind":"operator"' in line)
-    is_retried = any(message["attempts"] > 0 and "A message fails after" in message["body"] for message in messages)
+    is_retried = any(message["attempts"] > 0 and "Delivery is retried until" in message["body"] for message in messages)
     return has_temporary_failure(difference) and is_retried and difference.record["record"] != "reply"
 
 
@@ -559,7 +559,7 @@ def reminder_counts_as_alert(difference):
 @intended(diverges=True)
 def customer_outage_ends_with_that_of_staff(difference):
     """The problem of the customers' channel is closed when its server accepts a message to staff, and nothing is due on it."""
-    return "none to a customer is due" in json.dumps(difference.new)
+    return "no message to a customer has been sent since" in json.dumps(difference.new)
 
 
 @intended()

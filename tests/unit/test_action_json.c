@@ -88,14 +88,14 @@ static void what_cannot_be_read_says_why(void **state UNUSED)
         } cases[] = {
                 { NULL, "tombstone" },
                 { "{", "not JSON" },
-                { "[1]", "case is required: its number" },
-                { "{\"case\":\"12\",\"act\":\"claim\"}", "case is required: its number" },
-                { "{\"case\":1,\"act\":\"sing\"}", "act is one of contact, attempt, " },
+                { "[1]", "case is required: give its number" },
+                { "{\"case\":\"12\",\"act\":\"claim\"}", "case is required: give its number" },
+                { "{\"case\":1,\"act\":\"sing\"}", "act must be one of contact, attempt, " },
                 { "{\"case\":1,\"act\":\"claim\",\"why\":\"x\"}", "claim has no field \"why\"" },
-                { "{\"case\":1,\"act\":\"claim\"}", "by is required: who did it" },
-                { "{\"case\":1,\"act\":\"undo\",\"by\":\"administrator\"}", "by is required: who did it" },
+                { "{\"case\":1,\"act\":\"claim\"}", "by is required: give the person's ID from people.csv" },
+                { "{\"case\":1,\"act\":\"undo\",\"by\":\"administrator\"}", "by is required: give the person's ID from people.csv" },
                 { "{\"case\":1,\"act\":\"contact\",\"by\":\"ana\",\"result\":\"sang\"}", "result is one of spoke, " },
-                { "{\"case\":1,\"act\":\"commit\",\"by\":\"ana\",\"what\":\"x\"}", "due is required: the due time" },
+                { "{\"case\":1,\"act\":\"commit\",\"by\":\"ana\",\"what\":\"x\"}", "due is required: give the due time" },
         };
         Act act;
         for (size_t i = 0; i < COUNT_OF(cases); i++) {

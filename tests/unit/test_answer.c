@@ -158,7 +158,7 @@ static void each_reply_of_a_mail_server_says_when_to_come_back(void **state UNUS
                 { "530 5.7.0 Must issue a STARTTLS command first", FATE_TEMPORARY, true, 300 },
                 { "535 5.7.8 Username and Password not accepted", FATE_TEMPORARY, true, 300 },
                 { "550 5.1.1 <nobody@example.com>: no such user", FATE_GONE, false, 0 },
-                { "550 5.1.10 the domain takes no mail (null MX)", FATE_GONE, false, 0 },
+                { "550 5.1.10 the domain does not accept email (null MX)", FATE_GONE, false, 0 },
                 { "551 5.1.6 user has moved", FATE_GONE, false, 0 },
                 { "550 5.1.8 bad sender", FATE_TEMPORARY, true, 0 },
                 { "550 5.7.1 not wanted here", FATE_PERMANENT, false, 0 },
@@ -189,10 +189,10 @@ static void a_password_is_not_tried_every_few_seconds(void **state UNUSED)
         assert_true(result.is_of_target);
         answer.status = 454;
         result = judge(&EMAIL_DRIVER, &answer);
-        assert_string_equal(result.detail, "454 the mail server cannot check passwords at the moment");
+        assert_string_equal(result.detail, "454 authentication is temporarily unavailable on the mail server");
         answer = (Reply){ .fault = FAULT_NO_TLS, .status = 454 };
         result = judge(&EMAIL_DRIVER, &answer);
-        assert_string_equal(result.detail, "454 the mail server cannot do TLS at the moment");
+        assert_string_equal(result.detail, "454 TLS is temporarily unavailable on the mail server");
         assert_int_equal(result.kind, FATE_TEMPORARY);
 }
 
@@ -253,7 +253,7 @@ static void what_a_mail_server_repeats_of_us_stays_out_of_the_log(void **state U
         } cases[] = {
                 { "550 5.1.1 <ana@example.com> unknown", "SMTP 550 5.1.1: no such mailbox" },
                 { "452 4.2.2 ana's mailbox", "SMTP 452 4.2.2: the mailbox is full" },
-                { "554 5.7.99 ana said \"I cancel\"", "SMTP 554 5.7.99: about policy" },
+                { "554 5.7.99 ana said \"I cancel\"", "SMTP 554 5.7.99: policy error" },
                 { "550 ana is unknown", "SMTP 550" },
                 { "554 5.ana.1 x", "SMTP 554" },
                 { "554", "SMTP 554" },

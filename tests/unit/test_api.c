@@ -62,17 +62,17 @@ static void an_action_fills_the_arguments_of_its_command(void **state)
 static void what_is_no_act_is_refused_with_the_reason(void **state)
 {
         (void)state;
-        assert_non_null(strstr(act("{\"act\":\"reload\"}"), "act is one of contact, attempt, plan"));
-        assert_non_null(strstr(act("{}"), "act is one of"));
-        assert_non_null(strstr(act("[]"), "an action is an object"));
+        assert_non_null(strstr(act("{\"act\":\"reload\"}"), "act must be one of contact, attempt, plan"));
+        assert_non_null(strstr(act("{}"), "act must be one of"));
+        assert_non_null(strstr(act("[]"), "an action must be an object"));
         assert_string_equal(act("{\"act\":\"claim\",\"result\":\"spoke\"}"), "claim has no field \"result\"");
         assert_string_equal(act("{\"act\":\"claim\",\"by=x\":\"y\"}"), "claim has no field \"by=x\"");
-        assert_string_equal(act("{\"act\":\"claim\",\"by\":[\"ana\"]}"), "by is a text");
-        assert_string_equal(act("{\"act\":\"claim\",\"by\":\"a\\u0000b\"}"), "by is a text");
-        assert_string_equal(act("{\"act\":\"close\",\"may_quote\":\"no\"}"), "may_quote is true or false");
-        assert_string_equal(act("{\"act\":\"claim\",\"case\":13}"), "case is not the one of the address");
+        assert_string_equal(act("{\"act\":\"claim\",\"by\":[\"ana\"]}"), "by must be a string");
+        assert_string_equal(act("{\"act\":\"claim\",\"by\":\"a\\u0000b\"}"), "by must be a string");
+        assert_string_equal(act("{\"act\":\"close\",\"may_quote\":\"no\"}"), "may_quote must be true or false");
+        assert_string_equal(act("{\"act\":\"claim\",\"case\":13}"), "the case in the body does not match the case in the URL");
         assert_string_equal(act("{\"act\":\"assign\",\"from_owner\":\"ben\"}"),
-                            "from_owner is an option of closedloopctl only");
+                            "from_owner is available only in closedloopctl");
 }
 
 static void a_query_has_the_options_of_its_command(void **state)
@@ -82,13 +82,13 @@ static void a_query_has_the_options_of_its_command(void **state)
         const CasesArgs *a = q.arguments;
         assert_true(text_is(a->state, "overdue") && text_is(a->owner, "a b") && a->before == 7);
         assert_string_equal(query(COMMAND_CASES, ""), "");
-        assert_string_equal(query(COMMAND_CASES, "for=ana"), "for is an option of closedloopctl only");
-        assert_string_equal(query(COMMAND_CASES, "teritory=x"), "there is no parameter \"teritory\" here");
+        assert_string_equal(query(COMMAND_CASES, "for=ana"), "for is available only in closedloopctl");
+        assert_string_equal(query(COMMAND_CASES, "teritory=x"), "unknown parameter \"teritory\" for this endpoint");
         assert_string_equal(query(COMMAND_DELIVERIES, "failed=true&limit=3"), "");
         assert_true(((DeliveriesArgs *)q.arguments)->failed && ((DeliveriesArgs *)q.arguments)->limit == 3);
         assert_string_equal(query(COMMAND_DELIVERIES, "failed=false"), "");
         assert_false(((DeliveriesArgs *)q.arguments)->failed);
-        assert_string_equal(query(COMMAND_DELIVERIES, "failed=1"), "failed is true or false");
+        assert_string_equal(query(COMMAND_DELIVERIES, "failed=1"), "failed must be true or false");
 }
 
 static void reasons_are_without_the_dashes_of_options(void **state)

@@ -81,12 +81,12 @@ static void values_are_checked_by_their_type(void **state)
         (void)state;
         assert_asked("attempt 12 --by ana --result voicemail", 0, "");
         assert_asked("attempt 12 --by ana --result spoke", ERROR_USAGE,
-                     "--result is one of no-answer, voicemail, bounced, not \"spoke\"");
-        assert_asked("attempt 12 --by=", ERROR_USAGE, "--by is required: who did it");
+                     "--result must be one of no-answer, voicemail, bounced, not \"spoke\"");
+        assert_asked("attempt 12 --by=", ERROR_USAGE, "--by is required: name the person who did it");
         assert_asked("attempt 12 --by ana --minutes 1441", ERROR_USAGE,
                      "--minutes takes a whole number from 1 to 1440");
-        assert_asked("case 0", ERROR_USAGE, "\"0\" is not a number from 1 on");
-        assert_asked("replay --source s --from -1", ERROR_USAGE, "--from takes a number from 0 on, not \"-1\"");
+        assert_asked("case 0", ERROR_USAGE, "\"0\" is not a positive whole number");
+        assert_asked("replay --source s --from -1", ERROR_USAGE, "--from takes a number of 0 or more, not \"-1\"");
         const ReplayArgs *replay = asked("replay --source s --from 0 --from x").arguments;
         assert_true(replay->from.is_given && replay->from.value == 0 && !replay->to.is_given);
         const ReportArgs *report = asked("report --until 1970-01-03").arguments;

@@ -491,14 +491,14 @@ static void what_cannot_be_sent_says_why(void **state UNUSED)
         DeliverySample *s = delivery_sample(arena, &EMAIL_DRIVER);
         assert_null(EMAIL_DRIVER.refuse(&s->delivery));
         s->reader.email = TEXT("ana@");
-        assert_string_equal(EMAIL_DRIVER.refuse(&s->delivery), "this person's mail address is invalid");
+        assert_string_equal(EMAIL_DRIVER.refuse(&s->delivery), "this person's email address is invalid");
         s->reader.email = TEXT_NONE;
-        assert_string_equal(EMAIL_DRIVER.refuse(&s->delivery), "this person has no mail address");
+        assert_string_equal(EMAIL_DRIVER.refuse(&s->delivery), "this person has no email address");
         s->about.reader = NULL;
-        assert_string_equal(EMAIL_DRIVER.refuse(&s->delivery), "a mail needs a person to go to");
+        assert_string_equal(EMAIL_DRIVER.refuse(&s->delivery), "an email needs a person as its recipient");
         s = delivery_sample(arena, &EMAIL_DRIVER);
         s->channel.from_address = TEXT("loop");
-        assert_string_equal(EMAIL_DRIVER.refuse(&s->delivery), "the sender's mail address is invalid");
+        assert_string_equal(EMAIL_DRIVER.refuse(&s->delivery), "the sender's email address is invalid");
 }
 
 int main(void)

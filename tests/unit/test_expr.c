@@ -467,7 +467,7 @@ static void whatever_is_wrong_is_said_with_its_place(void **state UNUSED)
                 { "comment matches /x/ii", 20,
                   "unknown flag \"i\"; the only flag is i (ignore case)" },
                 { "comment matches /(a)\\1/ and", 17,
-                  "in the regular expression: a back-reference is not allowed: it can take too long" },
+                  "in the regular expression: back-references are not allowed because they can be too slow" },
                 { "segment = 'gold", 10, "this quote is not closed" },
                 { "segment = \"gold'", 10, "this quote is not closed" },
                 { "segment = ‘gold’", 10, "unexpected \"‘\"; put text in straight quotes: 'text'" },

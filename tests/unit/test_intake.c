@@ -722,7 +722,7 @@ static void another_record_at_the_anchor_stops_the_partition(void **state)
         Anchor anchor = { 2, hash_of_third(b) + 1 };
         assert_int_equal(intake_resume(b->intake, TEXT("answers"), 0, 3, anchor), 0);
         until(b, b->health == KAFKA_TOPIC_REPLACED);
-        assert_non_null(strstr(b->health_text, "another record at offset 2"));
+        assert_non_null(strstr(b->health_text, "a different record at offset 2"));
         assert_int_equal(b->seen_count, 5);
         assert_int_equal(intake_assign(b->intake, TEXT("answers"), 0, 0), 0); /* somebody says where to go on */
         until(b, b->seen_count == 10 && b->health == KAFKA_OK);
@@ -747,7 +747,7 @@ static void a_log_that_ends_at_the_anchor_stops_the_partition(void **state)
         Anchor anchor = { 5, hash_of_third(b) };
         assert_int_equal(intake_resume(b->intake, TEXT("answers"), 0, 6, anchor), 0);
         until(b, b->health == KAFKA_TOPIC_REPLACED);
-        assert_non_null(strstr(b->health_text, "no record any more at offset 5"));
+        assert_non_null(strstr(b->health_text, "no longer a record at offset 5"));
 }
 
 static void of_another_cluster_nothing_is_read_until_it_is_accepted(void **state)
@@ -1016,7 +1016,7 @@ static void properties_are_checked_before_anything_is_started(void **state UNUSE
         assert_refused(" socket.timeout.ms = 5000 ", NULL);
         assert_refused("no such=1", "No such configuration property");
         assert_refused("queued.min.messages", "not of the form name=value");
-        assert_refused("enable.auto.commit=true", "always \"false\" here");
+        assert_refused("enable.auto.commit=true", "fixed at \"false\"");
         assert_refused("security.protocol=sasl", "Invalid value");
         assert_refused("ssl.ca.location=/nowhere/ca.pem", NULL); /* only looked at with TLS */
 }

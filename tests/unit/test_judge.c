@@ -64,14 +64,14 @@ static void it_says_what_the_service_would_make_of_an_answer(void **state UNUSED
                 { "relationship", "{\"id\":1,\"nps\":1,\"customer\":\"c-1\",\"territory\":\"BR-S\"}",
                   "a case for ana" },
                 { "relationship", "{\"id\":1,\"nps\":1,\"territory\":\"BR-S\"}",
-                  "counted, no case: it has no customer" },
+                  "counted, no case: it has no customer ID" },
                 { "shop", "{\"id\":1,\"nps\":1,\"territory\":\"BR-S\"}", "a case for ana" },
                 { "relationship",
                   "{\"id\":1,\"nps\":1,\"customer\":1,\"territory\":\"BR-S\",\"submitted\":\"2026-10-17T11:00:00Z\"}",
                   "a case for ana, but too old to alert" },
                 { "relationship", "{\"id\":1,\"nps\":9}", "counted, no case: no call is needed" },
                 { "relationship", "{\"id\":1,\"NPS\":1}",
-                  "counted, no case: no score that the rules use could be read" },
+                  "counted, no case: none of the scores that the rules use could be read" },
         };
         for (size_t i = 0; i < COUNT_OF(cases); i++) {
                 const JsonValue *root = explained(cases[i].source, cases[i].json);

@@ -108,7 +108,7 @@ static void answer_store(const char *tag, const char *command)
         ServedMail *m = served(command);
         if (server.refused_stores > 0) {
                 server.refused_stores--;
-                server_say("%s NO not now\r\n", tag);
+                server_say("%s NO not reloaded\r\n", tag);
                 return;
         }
         m->is_seen |= strstr(command, "\\Seen") != NULL;
@@ -343,7 +343,7 @@ TEST(server, may_be_gone_for_a_while)
         SETTLE_UNTIL(server.searches == 1);
         server_close();
         SETTLE_UNTIL(mailbox_state(mailbox));
-        assert_non_null(strstr(mailbox_state(mailbox), "the mailbox for replies cannot be reached: "));
+        assert_non_null(strstr(mailbox_state(mailbox), "the inbox cannot be reached: "));
         server_open();
         server_put("first");
         try_again();
@@ -361,7 +361,7 @@ TEST(password, that_is_wrong_is_mended_by_a_reload_and_never_said)
         wrong.inbox.password.value = TEXT("hunter3");
         mailbox_configure(mailbox, &wrong);
         SETTLE_UNTIL(mailbox_state(mailbox));
-        assert_non_null(strstr(mailbox_state(mailbox), "refuses the login"));
+        assert_non_null(strstr(mailbox_state(mailbox), "rejected the inbox login"));
         assert_non_null(strstr(mailbox_state(mailbox), "\"NO [AUTHENTICATIONFAILED] who are you\""));
         try_again();
         SETTLE_UNTIL(!mailbox_state(mailbox) && server.mails[0].is_seen);

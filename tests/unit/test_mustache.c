@@ -171,22 +171,22 @@ static void an_error_says_where_and_what(void **state)
 {
         (void)state;
         const Refusal refusals[] = {
-                { "Call {{custmer}}", 7, "there is no \"custmer\" for templates. Did you mean \"customer\"?" },
-                { "Call {{xylophone}}", 7, "there is no \"xylophone\" for templates" },
+                { "Call {{custmer}}", 7, "unknown variable \"custmer\" in the template. Did you mean \"customer\"?" },
+                { "Call {{xylophone}}", 7, "unknown variable \"xylophone\" in the template" },
                 { "{{ Customer }}", 3, "Did you mean \"customer\"?" },
-                { "a{{customer", 1, "no \"}}\"" },
-                { "a{{", 1, "no \"}}\"" },
+                { "a{{customer", 1, "missing its closing \"}}\"" },
+                { "a{{", 1, "missing its closing \"}}\"" },
                 { "a{{}}", 1, "a tag needs a name" },
                 { "a{{# }}", 1, "a tag needs a name" },
                 { "{{a b}}", 2, "letters, digits and _" },
                 { "{{text {{yes}}", 2, "letters, digits and _" },
                 { "{{customer.name}}", 2, "letters, digits and _" },
-                { "x{{#yes}}y", 1, "the section \"yes\" is not ended" },
-                { "x{{#yes}}{{^no}}y{{/no}}", 1, "the section \"yes\" is not ended" },
-                { "x{{/yes}}", 1, "was not begun" },
-                { "{{#yes}}{{^no}}{{/yes}}{{/no}}", 18, "to be ended here is \"no\"" },
-                { "{{{text}}}", 0, "nothing is escaped" },
-                { "b{{&text}}", 1, "nothing is escaped" },
+                { "x{{#yes}}y", 1, "the section \"yes\" is not closed" },
+                { "x{{#yes}}{{^no}}y{{/no}}", 1, "the section \"yes\" is not closed" },
+                { "x{{/yes}}", 1, "no matching opening tag" },
+                { "{{#yes}}{{^no}}{{/yes}}{{/no}}", 18, "expected the end of section \"no\"" },
+                { "{{{text}}}", 0, "do not escape values" },
+                { "b{{&text}}", 1, "do not escape values" },
                 { "{{> header}}", 0, "include" },
                 { "{{=<% %>=}}", 0, "braces" },
                 { "\xff{{text}}", 0, "UTF-8" },
@@ -209,7 +209,7 @@ static void sections_nest_sixteen_deep_and_not_deeper(void **state)
         for (int i = 0; i < 16; i++)
                 strcat(source, "{{/yes}}");
         assert_renders(source, "x");
-        assert_refused((Refusal){ deeper, open, "16 deep" });
+        assert_refused((Refusal){ deeper, open, "16 levels deep" });
 }
 
 static void a_source_may_have_64_kib(void **state)

@@ -613,7 +613,7 @@ static void a_redirect_is_not_followed(void **state)
 {
         Bench *b = *state;
         assert_result(bench_try(b, sample_to(b, &WEBHOOK_DRIVER, "/moved")), FATE_TEMPORARY, 302,
-                      "HTTP 302: redirects are not followed; give channel \"crm\" the final URL");
+                      "HTTP 302: redirects are not followed; set the url of channel \"crm\" to the final address");
         assert_int_equal(b->server->requests, 1);
 }
 
@@ -621,7 +621,7 @@ static void the_receiver_may_ask_for_patience(void **state)
 {
         Bench *b = *state;
         const Fate *result = bench_try(b, sample_to(b, &WEBHOOK_DRIVER, "/wait/120"));
-        assert_result(result, FATE_TEMPORARY, 429, "HTTP 429, asks to wait for 120 s");
+        assert_result(result, FATE_TEMPORARY, 429, "HTTP 429, retry after 120 s");
         assert_int_equal(result->retry_after.us, span_times(SPAN_SECOND, 120).us);
 }
 
@@ -685,13 +685,13 @@ static void only_https_is_spoken_unless_allowed(void **state)
         DeliverySample *s = sample_to(b, &WEBHOOK_DRIVER, "/status/200");
         s->channel.allows_plain_http = false;
         assert_result(bench_try(b, s), FATE_PERMANENT, 0,
-                      "only https is allowed; set plain_http = true in channel \"crm\" if http is meant");
+                      "only https is allowed; set plain_http = true in channel \"crm\" to allow http");
         const char *schemes[] = { "file", "gopher", "ftp", "smtp", NULL };
         s->channel.allows_plain_http = true;
         for (size_t i = 0; i < COUNT_OF(schemes); i++) {
                 s->channel.url = schemes[i] ? arena_textf(b->arena, "%s://127.0.0.1:%d/", schemes[i], b->server->port)
                                             : TEXT("");
-                assert_result(bench_try(b, s), FATE_PERMANENT, 0, "the URL of channel \"crm\" cannot be used");
+                assert_result(bench_try(b, s), FATE_PERMANENT, 0, "the URL of channel \"crm\" is not valid");
         }
         assert_int_equal(b->server->connections, 0);
 }
@@ -728,7 +728,7 @@ static void private_addresses_are_refused_however_they_are_spelled(void **state)
                 s->channel.allows_private_network = false;
                 s->channel.url = arena_textf(b->arena, "http://%s:%d/status/200", hosts[i], b->server->port);
                 const Fate *result = bench_try(b, s);
-                if (result->kind != FATE_PERMANENT || !strstr(result->detail, " is private and not allowed"))
+                if (result->kind != FATE_PERMANENT || !strstr(result->detail, " is private; set private_network"))
                         fail_msg("%s: %s \"%s\"", hosts[i], fate_kind_text(result->kind), result->detail);
         }
         assert_int_equal(connects, 0);
@@ -741,7 +741,7 @@ static void a_name_that_leads_inside_is_refused_with_the_address(void **state)
         s->channel.allows_private_network = false;
         s->channel.url = arena_textf(b->arena, "http://here.test:%d/secret?token=1", b->server->port);
         assert_result(bench_try(b, s), FATE_PERMANENT, 0,
-                      "address 127.0.0.1 is private and not allowed; set private_network = true if this is meant");
+                      "address 127.0.0.1 is private; set private_network = true to allow it");
         assert_int_equal(connects, 0);
 }
 
@@ -757,7 +757,7 @@ static void a_name_that_turns_inside_after_it_was_looked_at_is_never_connected_t
         b->notifier = notifier_free(b->notifier); /* and with it what it remembers of names */
         assert_int_equal(notifier_new(b->event, on_done, b, &b->notifier), 0);
         assert_result(bench_try(b, s), FATE_PERMANENT, 0,
-                      "address 127.0.0.1 is private and not allowed; set private_network = true if this is meant");
+                      "address 127.0.0.1 is private; set private_network = true to allow it");
         s->channel.url = arena_textf(b->arena, "http://both.test:%d/status/200", b->server->port);
         (void)bench_try(b, s);
         assert_int_equal(connects, 0);
@@ -771,7 +771,7 @@ static void an_open_connection_does_not_help_a_channel_that_may_not_use_it(void 
         assert_int_equal(bench_try(b, s)->kind, FATE_ACCEPTED);
         s->channel.allows_private_network = false;
         assert_result(bench_try(b, s), FATE_PERMANENT, 0,
-                      "address 127.0.0.1 is private and not allowed; set private_network = true if this is meant");
+                      "address 127.0.0.1 is private; set private_network = true to allow it");
         assert_int_equal(b->server->requests, 1);
 }
 
@@ -916,7 +916,7 @@ static void a_slack_app_sends_nothing_to_nobody(void **state)
         s->channel.token.value = TEXT("one");
         b->server->member = "{\"ok\":true,\"user\":{}}";
         assert_result(bench_try(b, s), FATE_TEMPORARY, 200,
-                      "HTTP 200, but the reply does not say who has this address");
+                      "HTTP 200, but the reply names no user for this address");
         b->server->member = "{\"ok\":true,\"user\":{\"id\":\"U-old\"}}";
         assert_int_equal(bench_try(b, s)->kind, FATE_GONE);
         b->server->member = "{\"ok\":true,\"user\":{\"id\":\"U-new\"}}";
@@ -966,20 +966,20 @@ static void each_refusal_of_a_mail_server_has_its_meaning(void **state)
                 { "RCPT", "550 5.1.1 no such user\r\n", FATE_GONE, 550, "SMTP 550 5.1.1: no such mailbox" },
                 { "RCPT", "550 not today\r\n", FATE_PERMANENT, 550, "SMTP 550" },
                 { "RCPT", "451 4.7.1 greylisted\r\n", FATE_TEMPORARY, 451,
-                  "SMTP 451 4.7.1: not allowed by the server's rules" },
+                  "SMTP 451 4.7.1: rejected by the server's policy" },
                 { "RCPT", "452 4.2.2 full\r\n", FATE_TEMPORARY, 452, "SMTP 452 4.2.2: the mailbox is full" },
                 { "MAIL", "421 4.3.2 closing\r\n", FATE_TEMPORARY, 421,
-                  "SMTP 421 4.3.2: the mail server takes no mail now" },
+                  "SMTP 421 4.3.2: the mail server is not accepting email" },
                 { "MAIL", "550 5.7.1 not you\r\n", FATE_PERMANENT, 550,
-                  "SMTP 550 5.7.1: not allowed by the server's rules" },
+                  "SMTP 550 5.7.1: rejected by the server's policy" },
                 { "MAIL", "530 5.7.0 log in first\r\n", FATE_TEMPORARY, 530,
                   "530 5.7.0 log in first; check user, password and tls of channel \"mail\"" },
                 { "DATA", "452 4.3.1 no room\r\n", FATE_TEMPORARY, 452, "SMTP 452 4.3.1: the mail server is full" },
-                { "DATA", "554 5.5.1 no\r\n", FATE_PERMANENT, 554, "SMTP 554 5.5.1: about the SMTP dialogue" },
-                { "END", "554 5.6.0 looks like spam\r\n", FATE_PERMANENT, 554, "SMTP 554 5.6.0: about the content" },
-                { "END", "451 4.3.0 later\r\n", FATE_TEMPORARY, 451, "SMTP 451 4.3.0: about the mail server" },
+                { "DATA", "554 5.5.1 no\r\n", FATE_PERMANENT, 554, "SMTP 554 5.5.1: SMTP protocol error" },
+                { "END", "554 5.6.0 looks like spam\r\n", FATE_PERMANENT, 554, "SMTP 554 5.6.0: content error" },
+                { "END", "451 4.3.0 later\r\n", FATE_TEMPORARY, 451, "SMTP 451 4.3.0: mail server error" },
                 { "END", "552-5.3.4 two\r\n552 5.3.4 lines \"quoted\" \x1b[31m\r\n", FATE_PERMANENT, 552,
-                  "SMTP 552 5.3.4: larger than the mail server takes" },
+                  "SMTP 552 5.3.4: the message is too large for the mail server" },
                 { "EHLO", "502 5.5.1 an old server\r\n", FATE_ACCEPTED, 250, "SMTP 250 2.0.0" },
                 { "", "554 no service here\r\n", FATE_TEMPORARY, 554,
                   "554 no service here; check user, password and tls of channel \"mail\"" },
@@ -1026,7 +1026,7 @@ static void a_wrong_password_is_our_fault_and_not_the_recipients(void **state)
         s->channel.user = TEXT("loop");
         s->channel.password = (Secret){ .kind = SECRET_FILE, .value = TEXT("pass") };
         assert_result(bench_try(b, s), FATE_TEMPORARY, 535,
-                      "authentication failed: check user and password of channel \"mail\": 535 5.7.8 bad credentials "
+                      "authentication failed: check the user and password of channel \"mail\": 535 5.7.8 bad credentials "
                       "for loop");
 }
 
@@ -1037,8 +1037,8 @@ static void required_tls_is_required(void **state)
         s->channel.tls = MAIL_TLS_REQUIRED;
         const Fate *result = bench_try(b, s);
         assert_int_equal(result->kind, FATE_TEMPORARY);
-        assert_string_equal(result->detail, "the mail server offers no TLS, which channel \"mail\" requires; set tls = "
-                                            "\"opportunistic\" if this is meant");
+        assert_string_equal(result->detail, "the mail server does not offer TLS, which channel \"mail\" requires; set tls = "
+                                            "\"opportunistic\" to allow unencrypted delivery");
         assert_null(strstr(b->server->commands, "MAIL"));
         s->channel.tls = MAIL_TLS_OPPORTUNISTIC;
         assert_int_equal(bench_try(b, s)->kind, FATE_ACCEPTED);
@@ -1072,7 +1072,7 @@ static void an_address_that_is_none_never_reaches_the_mail_server(void **state)
         assert_int_equal(bench_try(b, s)->kind, FATE_PERMANENT);
         s = mail_sample(b);
         s->about.reader = NULL;
-        assert_result(bench_try(b, s), FATE_PERMANENT, 0, "a mail needs a person to go to (channel \"mail\")");
+        assert_result(bench_try(b, s), FATE_PERMANENT, 0, "an email needs a person as its recipient (channel \"mail\")");
         assert_int_equal(b->server->connections, 0);
 }
 
@@ -1143,7 +1143,7 @@ static void a_mail_session_that_ends_just_when_it_is_used_again_is_replaced(void
         assert_int_equal(b->server->connections, 2);
         b->server->refuse = "MAIL";
         b->server->reply = "421 4.7.0 enough for one session\r\n";
-        assert_result(bench_try(b, mail_sample(b)), FATE_TEMPORARY, 421, "SMTP 421 4.7.0: about policy");
+        assert_result(bench_try(b, mail_sample(b)), FATE_TEMPORARY, 421, "SMTP 421 4.7.0: policy error");
         assert_int_equal(b->server->connections, 3);
 }
 

@@ -149,11 +149,11 @@ static void a_full_database_is_waited_for_and_no_error_quotes_a_value(void **sta
 {
         refusing("RAISE disk_full USING DETAIL = NEW.value");
         assert_int_equal(word_write(store, "a"), -ENOTCONN);
-        assert_string_equal(store_error(store), "PostgreSQL says: disk_full (53100)");
+        assert_string_equal(store_error(store), "PostgreSQL error: disk_full (53100)");
         assert_int_equal(store_doubt(store), 0);
         refusing("PERFORM NEW.value::int");
         assert_int_equal(word_write(store, "a"), -EINVAL);
-        assert_string_equal(store_error(store), "PostgreSQL says: a value is refused (22P02 at META_SET)");
+        assert_string_equal(store_error(store), "PostgreSQL error: a value was rejected (22P02 at META_SET)");
         outside("DROP TRIGGER refuse ON meta");
         assert_int_equal(word_write(store, "a"), 0);
         assert_int_equal(open_with("password=two halves", &other), -ENOTSUP);
@@ -175,7 +175,7 @@ static void a_silent_network_is_given_up_on(void **state UNUSED)
         proxy.is_silent = true;
         store->db->pgsql->patience.us = 1;
         assert_int_equal(word_write(store, "a"), -ENOTCONN);
-        assert_says(store_error(store), "has not answered");
+        assert_says(store_error(store), "has not responded");
         proxy.is_silent = false;
         assert_int_equal(PATIENTLY(word_write(store, "a")), 0);
 }
@@ -465,7 +465,7 @@ static void a_newer_schema_is_refused_by_who_starts_and_stops_nobody_who_runs(vo
 {
         outside("UPDATE turn SET schema_version = schema_version + 1");
         assert_int_equal(open_with("", &other), -EPROTO);
-        assert_says(refusal.data, "Install the newer closedloopd again");
+        assert_says(refusal.data, "Reinstall the newer closedloopd");
         assert_int_equal(word_write(store, "a"), 0);
 }
 

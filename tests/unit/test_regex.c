@@ -56,7 +56,7 @@ static void back_references_are_refused(void **state UNUSED)
                 const Regex *regex = NULL;
                 TextFault fault;
                 assert_int_equal(regex_compile(arena, text_from(patterns[i]), false, &regex, &fault), -EINVAL);
-                assert_text(fault.message, "a back-reference is not allowed: it can take too long");
+                assert_text(fault.message, "back-references are not allowed because they can be too slow");
                 assert_int_equal(fault.offset, 0);
         }
 }

@@ -77,8 +77,8 @@ static void a_newer_schema_is_refused_and_left_alone(void **state UNUSED)
         write_directly("PRAGMA user_version = 99; DROP VIEW v_offset");
         Text message = refusal(path, -EPROTO);
         assert_says(message, path);
-        assert_says(message, "version 99");
-        assert_says(message, "Install the newer closedloopd again");
+        assert_says(message, "version is 99");
+        assert_says(message, "Reinstall the newer closedloopd");
         write_directly(arena_textf(arena, "PRAGMA user_version = %d", schema_version).data);
         assert_int_equal(open_at(path), 0);
 }
@@ -86,7 +86,7 @@ static void a_newer_schema_is_refused_and_left_alone(void **state UNUSED)
 static void a_database_of_another_program_is_refused_and_left_alone(void **state UNUSED)
 {
         write_directly("CREATE TABLE theirs (a)");
-        assert_says(refusal(path, -EUCLEAN), "it is a database of another program");
+        assert_says(refusal(path, -EUCLEAN), "it belongs to another program");
         write_directly("INSERT INTO theirs VALUES (1)");
 }
 
@@ -146,9 +146,9 @@ static void what_cannot_be_opened_is_told_with_what_to_do(void **state UNUSED)
         Text nowhere = arena_textf(arena, "%s/none/store.db", folder);
         Text message = refusal(nowhere.data, -ENOENT);
         assert_says(message, nowhere.data);
-        assert_says(message, "Create the folder first");
+        assert_says(message, "Create the directory first");
         message = refusal(folder, -EISDIR);
-        assert_says(message, "it is a folder. Name a file in that folder");
+        assert_says(message, "it is a directory. Specify a file in that directory");
         message = refusal("/proc/store.db", geteuid() == 0 ? -ENOENT : -EACCES);
         assert_says(message, "could not open the database \"/proc/store.db\"");
         store = NULL;
@@ -166,7 +166,7 @@ static void a_store_on_a_network_file_system_is_refused(void **state UNUSED)
         Text message = refusal(path, -ENOTSUP);
         store_statfs = statfs;
         assert_says(message, "a network file system (NFS)");
-        assert_says(message, "Put it on a local disk");
+        assert_says(message, "Move it to a local disk");
         assert_int_equal(access(path, F_OK), -1); /* and not even made */
         assert_int_equal(open_at(path), 0);
 }
@@ -179,7 +179,7 @@ static void a_store_that_is_open_to_others_is_refused(void **state UNUSED)
         for (size_t i = 0; i < COUNT_OF(modes); i++) {
                 assert_int_equal(chmod(path, modes[i]), 0);
                 Text message = refusal(path, -EPERM);
-                assert_says(message, modes[i] & 02 ? "others may write to it" : "others may read it");
+                assert_says(message, modes[i] & 02 ? "other users can write to it" : "other users can read it");
                 assert_says(message, "chmod 600");
         }
         assert_int_equal(chmod(path, 0600), 0);
@@ -194,7 +194,7 @@ static void a_store_of_somebody_else_is_refused(void **state UNUSED)
         store = store_free(store);
         assert_int_equal(chown(path, 1, (gid_t)-1), 0);
         Text message = refusal(path, -EPERM);
-        assert_says(message, "it belongs to user 1, and closedloopd runs as user 0");
+        assert_says(message, "it belongs to user 1, but closedloopd runs as user 0");
         assert_int_equal(chown(path, 0, (gid_t)-1), 0);
         assert_int_equal(open_at(path), 0);
 }

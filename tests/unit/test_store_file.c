@@ -112,7 +112,7 @@ static void a_look_from_outside_says_what_a_start_would_refuse(void **state UNUS
         assert_int_equal(look_at_bytes(header, 100, 0644, &words), -EPERM);
         header[63] = 99;
         assert_int_equal(look_at_bytes(header, 100, 0600, &words), -EPROTO);
-        assert_non_null(strstr(words.data, "version 99"));
+        assert_non_null(strstr(words.data, "version is 99"));
         header[63] = 1;
         header[68] = 1;
         assert_int_equal(look_at_bytes(header, 100, 0600, &words), -EUCLEAN);

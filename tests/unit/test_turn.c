@@ -881,7 +881,7 @@ static void an_act_that_is_refused_is_set_aside_with_its_record(void **state)
         assert_true(attempt.is_done && !reopen.is_done);
         DeadLetterRow letter = letter_only(s);
         assert_int_equal(letter.place.offset, 1);
-        assert_string_equal(letter.reason.data, "the case is open already");
+        assert_string_equal(letter.reason.data, "the case is already open");
 }
 
 static void an_act_that_was_refused_is_tried_again_from_its_dead_letter(void **state)

@@ -308,7 +308,7 @@ const char *sample_add(ResponseSample *s, Text json)
                 return NULL;
         JsonFault fault = json_read(s->arena, json_unframed(json), SAMPLE_LIMITS, &root);
         if (fault == JSON_FAULT_TOO_LONG)
-                return "larger than 1 MiB; sample a smaller record";
+                return "larger than 1 MiB; use a smaller record as the sample";
         if (fault != JSON_FAULT_NONE)
                 return json_fault_text(fault);
         if (json_type(root) != JSON_OBJECT)

@@ -433,7 +433,7 @@ const char *score_uncertainty_message(const ResponseSample *s, ScoreCandidates c
         if (candidates.leaves.count > 1)
                 return "several fields could be the score";
         if (candidates.leaves.count == 1)
-                return "one field could be the score, but neither its name nor its values show that it is";
+                return "one field could be the score, but neither its name nor its values confirm that";
         for (size_t i = 0; i < s->leaf_count; i++)
                 if (text_starts(s->leaves[i].example, TEXT("{\"")))
                         return "no field looks like a score (if the sample is from kcat -J, take it again without -J)";
@@ -559,8 +559,8 @@ static ScoreChoice scale_from_values(const SampleLeaf *leaf, ScoreValues v)
                                          "its values look like groups or results computed from the scores");
         /* A few values such as -1 or 99 are codes for "no answer". */
         if ((v.negative + v.above_10) * 4 > v.count && kind != FIELD_NPS)
-                return score_choice_make(leaf, 0, 100,
-                                         v.negative + v.above_100 > 0 ? "its values fit no usual scale" : NULL);
+                return score_choice_make(
+                        leaf, 0, 100, v.negative + v.above_100 > 0 ? "its values do not fit any common scale" : NULL);
         v.count = values_count_between(&v, 0, 10);
         if (kind != FIELD_NPS && v.points[0] == 0)
                 no_answer_codes_remove(&v);
@@ -603,7 +603,7 @@ static ScoreChoice numeric_scale_detect(const ResponseSample *s, const SampleLea
         all.count += ends.counts[0] + (top > 0 ? ends.counts[1] : 0);
         ScoreChoice score = stated.max > 0 ? scale_from_question(s, leaf, stated, &all) : scale_from_values(leaf, all);
         if (score.field == FIELD_NPS && score.max == 10 && v.elevens > 0 && v.points[0] == 0)
-                return score_choice_make(leaf, 1, 11, "it has 11 but no 0, so the answers may be coded from 1 to 11");
+                return score_choice_make(leaf, 1, 11, "it has 11 but no 0, so the scores may be coded from 1 to 11");
         if (score.max <= 10 && v.points[score.min] == 0)
                 score.end_words[0] = ends.words[0];
         if (top > 0)

@@ -203,7 +203,7 @@ Moment moment_read(World *w, const Text *words, size_t count)
                                  "expected a time such as \"Fri 2026-11-20 16:00 Europe/Berlin\", got \"" TEXT_F "\"",
                                  TEXT_ARG(words[i]));
         if (!m.zone)
-                misspelt(w, "the first time needs its zone: at Fri 2026-11-20 17:00 Europe/Berlin");
+                misspelt(w, "the first time needs a time zone, as in: at Fri 2026-11-20 17:00 Europe/Berlin");
         return m;
 }
 
@@ -224,7 +224,7 @@ WallTime moment_instant(World *w, const Moment *m)
         if (m->has_date)
                 return moment_on(w, m, civil_days(m->year, m->month, m->day));
         if (!w->has_started)
-                misspelt(w, "the first time needs its date: at Fri 2026-11-20 17:00 Europe/Berlin");
+                misspelt(w, "the first time needs a date, as in: at Fri 2026-11-20 17:00 Europe/Berlin");
         Civil today = zone_local(m->zone, w->stage.now);
         int64_t first = civil_days(today.year, today.month, today.day);
         for (int64_t day = first; day <= first + 8; day++) {

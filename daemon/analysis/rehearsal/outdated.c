@@ -124,7 +124,7 @@ static bool is_handed_back(const Situation *s)
 static bool assignment_skipped_former_owner(const Situation *s)
 {
         for (int i = 0; i < s->count; i++)
-                if (text_ends(s->events[i].event.choice, TEXT(" has given it away before")))
+                if (text_ends(s->events[i].event.choice, TEXT(" has already passed this case on")))
                         return true;
         return false;
 }
@@ -807,7 +807,8 @@ static const BehaviourChange CHANGES[] = {
         { "0.4.0", ADDED | DROPPED | FIELD | DIVERGES, "alert|too-old|list|mode", was_opened_live_despite_max_age, "a response does not grow too old while it waits for the daemon" },
         { "0.4.0", ADDED | DROPPED | REWORDED, "operator", NULL, "operators are notified once per problem and subject, and of its end" },
         { "0.4.0", DROPPED | DIVERGES, "alert|joined|list|" ESCALATION, is_rate_limited_by_new_message, "the limits of quiet also count newer kinds of message" },
-        { "0.5.0", REWORDED, "signal|operator", NULL, "signals and messages to operators have clearer wording" },
+        { "0.5.0", REWORDED, "signal", NULL, "signals have clearer wording" },
+        { "0.7.0", REWORDED, "operator", NULL, "messages to operators have a short subject and clearer wording" },
         { "0.5.0", MOVED | DROPPED | REWORDED | FIELD, "note|unanswered", has_confirmation_with_comment, "a customer's yes needs no answer" },
         { "0.5.0", MOVED, "commitment-due", is_for_manager, OVERDUE_RULE },
         { "0.5.0", MOVED, "unresolved", is_for_manager, OVERDUE_RULE },

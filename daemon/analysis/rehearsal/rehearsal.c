@@ -338,7 +338,7 @@ static int catch_all_check(Rehearsal *r)
                 return 0;
         r->stage.fault = arena_textf(r->stage.arena,
                                      TEXT_F ": the catch-all " TEXT_F " is not in people.csv on " TEXT_F
-                                            "; begin later, or let their row begin sooner",
+                                            "; choose a later --from, or give that person an earlier start date",
                                      TEXT_ARG(config->path), TEXT_ARG(id),
                                      TEXT_ARG(tally_day_text(r->stage.arena, zone_day(config->zone, r->from))));
         return -EINVAL;
@@ -397,6 +397,6 @@ int rehearsal_play(Rehearsal *r)
                 return error;
         error = r->error < 0 ? r->error : cases_count(r);
         if (error < 0)
-                s->fault = arena_textf(s->arena, "could not count what came of it: %s", strerror(-error));
+                s->fault = arena_textf(s->arena, "could not compute the results: %s", strerror(-error));
         return error;
 }

@@ -246,7 +246,7 @@ int stage_advance(Stage *s, WallTime until, bool also_then)
              !s->is_busy && ((next = next_moment(s, &instance)).us < until.us || (also_then && next.us == until.us));) {
                 turns = next.us <= s->now.us ? turns + 1 : 0;
                 if (turns == TURNS_AT_ONCE_MAX) {
-                        s->fault = TEXT("the engine does not become idle at one instant");
+                        s->fault = TEXT("the simulation is stuck: time does not advance");
                         return -ELOOP;
                 }
                 s->now = wall_later(s->now, next);

@@ -20,7 +20,7 @@
 static void do_config(World *w, StoryLine *line)
 {
         if (w->has_started)
-                misspelt(w, "config stands before the first time");
+                misspelt(w, "config must come before the first \"at\" line");
         w->config_name = arena_text(w->arena, line->stars[0]);
 }
 
@@ -34,7 +34,7 @@ static void do_release(World *w, StoryLine *line)
 static WallTime time_to_come(World *w, WallTime t)
 {
         if (t.us < w->stage.now.us)
-                fail(w, "expected a time that is not over, it is " TEXT_F,
+                fail(w, "expected a future time; the current time is " TEXT_F,
                      TEXT_ARG(time_text(w, w->zone, w->stage.now)));
         return t;
 }
@@ -107,7 +107,7 @@ static void do_clock_trusted(World *w, StoryLine *line UNUSED)
         w->stage.wake_at = w->stage.now;
         world_settle(w);
         if (!engine_trust_clock(w->stage.engine))
-                fail(w, "nobody doubts the clock");
+                fail(w, "the clock is already trusted");
         w->stage.wake_at = w->stage.now;
         world_settle(w);
 }
@@ -173,19 +173,19 @@ static void reload_expect(World *w, Text name, Text refusal, bool is_meant)
         Text message = TEXT_NONE;
         Config *config = w->venue->config(w, name);
         check(w, change_plan(w->stage.session, config, w->stage.now, w->arena, &change),
-              "find out what a reload changes");
+              "plan the reload");
         int r = change_check(&change, is_meant, w->arena, &message);
         if (r >= 0)
                 r = stage_adopt(&w->stage, config, &message);
         if (r < 0) {
                 (void)config_unref(config);
                 if (!refusal.data || !memmem(message.data, message.len, refusal.data, refusal.len))
-                        fail(w, "the configuration is refused: " TEXT_F, TEXT_ARG(message));
+                        fail(w, "the configuration was rejected: " TEXT_F, TEXT_ARG(message));
                 return;
         }
         config_swap(w, config);
         if (refusal.data)
-                fail(w, "expected the configuration to be refused");
+                fail(w, "expected the configuration to be rejected");
         w->stage.wake_at = w->stage.now; /* who is still there is looked up at once */
         world_settle(w);
 }
@@ -232,7 +232,7 @@ static WallTime future_of(World *w, Text text)
                 return moment_instant(w, &m);
         }
         if (t.warning.data) /* no release has accepted it here */
-                misspelt(w, "expected a time with one meaning: " TEXT_F, TEXT_ARG(t.warning));
+                misspelt(w, "expected an unambiguous time: " TEXT_F, TEXT_ARG(t.warning));
         return t.at;
 }
 
@@ -255,7 +255,7 @@ static const Source *source_of(World *w, Text name)
                                        ? config->sources
                                        : config_source(config, name.data ? name : TEXT("relationship"));
         if (!source)
-                misspelt(w, "say which source it comes from, such as source=" TEXT_F, TEXT_ARG(config->sources->name));
+                misspelt(w, "name the source of this response, such as source=" TEXT_F, TEXT_ARG(config->sources->name));
         return source;
 }
 
@@ -615,7 +615,7 @@ static void do_drill(World *w, StoryLine *line UNUSED)
 
 static void absences_tell(World *w, Absence a, size_t count)
 {
-        check(w, absences_replace(w->stage.session, &a, (AbsenceList){ &a, count }, w->stage.now), "tell an absence");
+        check(w, absences_replace(w->stage.session, &a, (AbsenceList){ &a, count }, w->stage.now), "record an absence");
         w->stage.wake_at = w->stage.now;
         world_settle(w);
 }
@@ -653,7 +653,7 @@ static void do_plan(World *w, StoryLine *line)
         Buffer b = buffer_in(w->arena);
         Config *config = w->venue->config(w, line->stars[0]);
         check(w, change_plan(w->stage.session, config, w->stage.now, w->arena, &change),
-              "find out what a reload changes");
+              "plan the reload");
         change_put(&change, &b);
         (void)config_unref(config);
         words_expect(w, buffer_text(&b), line->stars[1]);
@@ -707,7 +707,7 @@ static void do_retry(World *w, StoryLine *line UNUSED)
                              &failed) < 1)
                 fail(w, "no message has failed");
         check(w, outbox_retry(w->stage.session, failed->list > 0 ? failed->list : failed->row, w->stage.now),
-              "try it again");
+              "retry the notification");
         w->stage.wake_at = w->stage.now;
         world_settle(w);
 }
@@ -868,7 +868,7 @@ static void do_expect_says(World *w, StoryLine *line)
         Text wanted = line->stars[0];
         bool is_wanted = line->count == 4;
         if (!w->words.data)
-                misspelt(w, "\"it\" is the message that was expected last, and none was yet");
+                misspelt(w, "\"it\" refers to the last expected message, but none has been expected yet");
         if (!memmem(w->words.data, w->words.len, wanted.data, wanted.len) != is_wanted)
                 return;
         const Text bare = labels_remove(&w->stage.config->roster, w->words, w->arena);
@@ -943,7 +943,7 @@ static Text case_field(World *w, const Case *c, Text name)
         for (size_t i = 0; i < COUNT_OF(fields); i++)
                 if (text_is(name, fields[i].name))
                         return fields[i].value;
-        fail(w, "there is no \"" TEXT_F "\" of a case", TEXT_ARG(name));
+        fail(w, "there is no \"" TEXT_F "\" field in a case", TEXT_ARG(name));
 }
 
 static void case_expect(World *w, Text number, Text field, Text wanted)
@@ -1034,7 +1034,7 @@ static void do_expect_refused(World *w, StoryLine *line)
 static void do_expect_repeated(World *w, StoryLine *line UNUSED)
 {
         if (!w->is_repeated)
-                mismatch(w, w->divergence, TEXT(""), "expected the action to be known already");
+                mismatch(w, w->divergence, TEXT(""), "expected the action to be a duplicate");
 }
 
 static void do_expect_warning(World *w, StoryLine *line)
@@ -1140,7 +1140,7 @@ static void statement_run(World *w, StoryLine *line)
                          TEXT_ARG(words_join(w, line->words, line->count)));
         for (size_t i = 0; w->venue->is_company && i < line->option_count; i++)
                 if (!(*line->asked >> i & 1))
-                        misspelt(w, "\"" TEXT_F "=\" means nothing in this sentence", TEXT_ARG(line->options[i].name));
+                        misspelt(w, "\"" TEXT_F "=\" is not valid in this statement", TEXT_ARG(line->options[i].name));
 }
 
 static void lines_play(World *w, Text story)
@@ -1154,7 +1154,7 @@ static void lines_play(World *w, Text story)
                 world_spend(w);
                 if (!w->has_started && !line_matches(&line, "config *") && !line_matches(&line, "release *") &&
                     !line_matches(&line, "at ..."))
-                        misspelt(w, "a scenario begins with its time: at Fri 2026-11-20 17:00 Europe/Berlin");
+                        misspelt(w, "a scenario must begin with a time, as in: at Fri 2026-11-20 17:00 Europe/Berlin");
                 if (w->has_started)
                         stage_switch(&w->stage, w->has_instances
                                                         ? w->instance
@@ -1184,7 +1184,7 @@ bool story_play(const Venue *venue, const char *file, Text story, Buffer *words,
                 const BehaviourChange *change = outdated_numbering(&world);
                 if (change) {
                         words->len = start;
-                        mismatch(&world, change, TEXT(""), "the scenario is not checked from here on");
+                        mismatch(&world, change, TEXT(""), "the rest of the scenario was not checked");
                         passed = true;
                 }
         }

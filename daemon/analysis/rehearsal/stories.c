@@ -30,7 +30,7 @@ static Config *config_make(World *w, Text name)
         report_write(report, &b);
         (void)report_free(report);
         if (r < 0)
-                fail(w, "the configuration is not right for this day:\n" TEXT_F, TEXT_ARG(text_trim(buffer_text(&b))));
+                fail(w, "the configuration is not valid on this day:\n" TEXT_F, TEXT_ARG(text_trim(buffer_text(&b))));
         config->web.key.value = TEXT("no secret"); /* messages with a link have other words */
         config->drill.time_count = 0;              /* a drill would take the number of a case */
         config->digest.reader_count = 0;           /* the backend writes those, and a stage has none */
@@ -51,7 +51,7 @@ static void case_explain(World *w, const Case *c)
                 return;
         for (size_t i = 0; i < outlook.said.count; i++) {
                 const Step *s = &outlook.said.items[i];
-                buffer_putf(w->said, "        still to come: " TEXT_F " gets %s at " TEXT_F "\n",
+                buffer_putf(w->said, "        scheduled: " TEXT_F " gets %s at " TEXT_F "\n",
                             TEXT_ARG(s->recipient), message_text(s->message),
                             TEXT_ARG(time_text(w, w->zone, s->due_at)));
         }
@@ -62,12 +62,12 @@ static void failure_explain(World *w)
         Case *cases;
         if (!w->has_started || w->stage.fault.data || w->is_misspelt)
                 return;
-        buffer_putf(w->said, "    It is " TEXT_F " in the scenario.", TEXT_ARG(time_text(w, w->zone, w->stage.now)));
+        buffer_putf(w->said, "    The time is " TEXT_F " in the scenario.", TEXT_ARG(time_text(w, w->zone, w->stage.now)));
         if (w->verdict)
                 buffer_putf(w->said, " The last response was %s.", w->verdict);
         buffer_putf(w->said, " %s\n",
                     w->told_count == 0               ? "Nothing was sent."
-                    : w->told_count > SHOWN_MESSAGES ? "Sent last:"
+                    : w->told_count > SHOWN_MESSAGES ? "Most recently sent:"
                                                      : "Sent so far:");
         for (size_t i = w->told_count - MIN_OF(w->told_count, (size_t)SHOWN_MESSAGES); i < w->told_count; i++)
                 buffer_putf(w->said, "        " TEXT_F "\n", TEXT_ARG(told_text(w, &w->told[i])));
@@ -152,7 +152,7 @@ static Text refusal_end(Buffer *refusal, size_t failed, size_t all)
 {
         buffer_putf(refusal,
                     "Failed scenario tests: %zu of %zu; closedloopctl test runs them all.\n"
-                    "If the change is intended, update the scenario, or disable it: add .off to its name.\n",
+                    "If the change is intended, update the scenario, or disable it by adding .off to its name.\n",
                     failed, all);
         return failed > 0 ? buffer_text(refusal) : TEXT_NONE;
 }
@@ -188,7 +188,7 @@ StoryResults stories_play(const char *path, Arena *arena)
         int r = stories_list(path, arena, &list);
         if (r < 0 || list.count > STORIES_MAX) {
                 const Text words = r < 0 ? arena_textf(arena, "stories.d: could not be listed: %s", strerror(-r))
-                                         : arena_textf(arena, "stories.d: it has more than %d scenarios", STORIES_MAX);
+                                         : arena_textf(arena, "stories.d: more than %d scenarios", STORIES_MAX);
                 result_add(&all, &json, &refusal, (StoryResult){ TEXT("stories.d"), .words = words });
                 list.count = 0;
         }
@@ -246,7 +246,7 @@ StoryVerdict stories_judge(const StoryResults *results, Text tolerated, Arena *a
                                             TEXT_ARG(check));
                         else if (!check.data && json_next(&outdated))
                                 buffer_putf(&warning,
-                                            "warning: " TEXT_F " expects what an earlier release did; "
+                                            "warning: " TEXT_F " expects the behaviour of an earlier release; "
                                             "closedloopctl test shows where\n",
                                             TEXT_ARG(file));
                         continue;
@@ -254,7 +254,8 @@ StoryVerdict stories_judge(const StoryResults *results, Text tolerated, Arena *a
                 buffer_putf(&failing, TEXT_F "\n", TEXT_ARG(file));
                 if (is_listed(tolerated, file))
                         buffer_putf(&warning,
-                                    "warning: " TEXT_F " has failed since the daemon started, so it guards no reload; "
+                                    "warning: " TEXT_F " has been failing since the daemon started, so it does not "
+                                                       "block reloads; "
                                     "closedloopctl test shows why\n",
                                     TEXT_ARG(file));
                 else if (++broken <= REFUSAL_STORIES)

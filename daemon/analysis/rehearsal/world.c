@@ -148,7 +148,7 @@ static void on_answer(void *userdata, Delivery *d)
                 d->fate.blame = BLAME_ADDRESS;
         d->fate.is_of_target = b->fate == FATE_TEMPORARY || !d->about->channel->driver->is_mail;
         (void)snprintf(d->fate.detail, sizeof(d->fate.detail), "%s",
-                       is_accepted ? "accepted" : "the receiver is out of order");
+                       is_accepted ? "accepted" : "the receiver is unavailable");
         if (b->is_silent) {
                 d->fate.code = 0;
                 d->fate.is_of_host = true;

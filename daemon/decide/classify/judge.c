@@ -78,9 +78,9 @@ static Text unclassified_fate(const RuleSet *rules, Classification *c, const Rou
         Response *r = &c->response;
         Text why = rules_explain_near_miss(rules, verdict, r, arena);
         if (!why.data)
-                why = TEXT("no score that the rules use could be read");
+                why = TEXT("none of the scores that the rules use could be read");
         if (classification_needs_review(c) && !routed->is_shadow)
-                return arena_join(arena, TEXT("no case, but on the review list of "), party_id(routed->owner), TEXT(": "), why);
+                return arena_join(arena, TEXT("no case; added to the review list of "), party_id(routed->owner), TEXT(": "), why);
         return arena_join(arena, TEXT("counted, no case: "), why,
                           !verdict->rule      ? TEXT("")
                           : routed->is_shadow ? TEXT("; not reviewed, because its route is in shadow mode")
@@ -95,19 +95,19 @@ static Text fate_text(const RuleSet *rules, const Source *source, Classification
         if (verdict->kind == VERDICT_UNJUDGEABLE)
                 return unclassified_fate(rules, c, routed, scratch);
         if (classification_is_promoter(c) && !routed->is_shadow)
-                return arena_textf(scratch, "no case: for the weekly list of " TEXT_F ", to be thanked",
+                return arena_textf(scratch, "no case; added to the weekly list of " TEXT_F " for a thank-you",
                                    TEXT_ARG(party_id(routed->owner)));
         if (verdict->kind != VERDICT_CALL) {
                 const Text why = rules_explain_near_miss(rules, verdict, r, scratch);
                 return arena_join(scratch, TEXT("counted, no case: "), why.data ? why : TEXT("no call is needed"));
         }
         if (response_is_anonymous(r))
-                return arena_textf(scratch, "counted, no case: it has no customer%s",
-                                   source->place_of[FIELD_CUSTOMER] ? "" : ", and its source maps none");
+                return arena_textf(scratch, "counted, no case: it has no customer ID%s",
+                                   source->place_of[FIELD_CUSTOMER] ? "" : ", and its source does not map one");
         return arena_textf(scratch, "a case for " TEXT_F "%s%s%s", TEXT_ARG(party_id(routed->owner)),
-                           response_is_partial(r, scratch) ? ", once it has settled" : "",
+                           response_is_partial(r, scratch) ? ", once the response is complete" : "",
                            is_too_old ? ", but too old to alert" : "",
-                           routed->is_shadow ? ", without notifications: its route is in shadow mode" : "");
+                           routed->is_shadow ? ", without notifications because its route is in shadow mode" : "");
 }
 
 static void routes_write(const Routed *routed, JsonWriter *w)
@@ -150,7 +150,7 @@ static const char *ignored_write(const Response *r, JsonWriter *w)
 {
         json_members(w, J_WORD("verdict", "ignored"),
                      J_WORD("becomes", connect_is_deletion(r->root)
-                                               ? "no case and no score: it is a deleted row"
+                                               ? "no case and no score: the record marks a deleted row"
                                                : "no case and no score: it matches the source's ignore condition"),
                      J_BOOL("too_old", false));
         json_field_open(w, "rules", '[');

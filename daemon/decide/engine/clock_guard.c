@@ -229,13 +229,13 @@ Text clock_words(const Doubt *doubt, Arena *arena)
                 ((is_back ? -doubt->by.us : doubt->by.us) + 500000) / 1000000; /* the clocks are read in turn */
         Text by = span_text(arena, span_times(SPAN_SECOND, seconds));
         if (doubt->why == DOUBT_BEHIND)
-                return arena_textf(arena, "it is " TEXT_F " before the newest time in the database", TEXT_ARG(by));
+                return arena_textf(arena, "the clock is " TEXT_F " behind the latest time in the database", TEXT_ARG(by));
         if (doubt->why == DOUBT_AHEAD)
                 return arena_textf(arena,
-                                   "it is " TEXT_F " after the last time in the database, and nothing says whether the "
-                                   "machine was off for so long",
+                                   "the clock is " TEXT_F " ahead of the latest time in the database, and there is "
+                                                          "no evidence that the machine was off for that long",
                                    TEXT_ARG(by));
-        return arena_textf(arena, "it was set %s by " TEXT_F, is_back ? "back" : "forward", TEXT_ARG(by));
+        return arena_textf(arena, "the clock was set %s by " TEXT_F, is_back ? "back" : "forward", TEXT_ARG(by));
 }
 
 static int clock_tell(Txn *tx, ClockGuard *guard)
@@ -248,7 +248,8 @@ static int clock_tell(Txn *tx, ClockGuard *guard)
                                         span_text(tx->arena, tx->config->clock.hold));
                 return problem_begin(tx, &row);
         }
-        const Text why = arena_textf(tx->arena, "it is trusted again: %s. Reminders and escalations that were held go out now",
+        const Text why = arena_textf(tx->arena, "the clock is trusted again: %s. Held reminders and escalations are "
+                                                "now being sent",
                                      doubt_end_text(doubt->end));
         row.detail = why;
         return doubt->end == DOUBT_HELD_LONG_ENOUGH ? problem_close(tx, &row, why.data) : problem_end(tx, &row);

@@ -137,7 +137,7 @@ static int config_store(Txn *tx, const Config *config, Text *reterr_message)
                 if (r == -EEXIST)
                         *reterr_message = policies_changed(config, tx->store, NULL, tx->arena);
                 else if (r < 0)
-                        *reterr_message = arena_textf(tx->arena, "could not keep policy \"" TEXT_F "\": %s",
+                        *reterr_message = arena_textf(tx->arena, "could not store policy \"" TEXT_F "\": %s",
                                                       TEXT_ARG(p->name), store_error(tx->store));
         }
         /* Until the files are in force, other instances go by the previous IDs. */

@@ -171,21 +171,21 @@ static Text notice_text(const Downtime *d, bool is_read, Arena *arena)
         const WallTime from = { d->from.us - d->from.us % SPAN_SECOND.us };
         const char *noun = d->responses == 1 ? "response" : "responses";
         Buffer b = buffer_in(arena);
-        buffer_putf(&b, "closedloopd was down for " TEXT_F ", and is running again.\n",
+        buffer_putf(&b, "closedloopd was down for " TEXT_F " and is running again.\n",
                     TEXT_ARG(span_text(arena, d->length)));
         buffer_putf(&b, "It sent no alerts after " TEXT_F ". ", TEXT_ARG(wall_format(from, digits)));
         if (is_read && d->responses == 0)
-                buffer_put_literal(&b, "No responses waited. ");
+                buffer_put_literal(&b, "No responses were waiting. ");
         else if (is_read)
-                buffer_putf(&b, "%lld %s waited, and %s been read now. ", (long long)d->responses, noun,
-                            d->responses == 1 ? "has" : "have");
+                buffer_putf(&b, "%lld %s arrived during the outage and %s now been read. ", (long long)d->responses,
+                            noun, d->responses == 1 ? "has" : "have");
         else
                 buffer_putf(&b,
-                            "It is not yet known how many responses waited: %lld %s been read so far, and "
-                            "closedloopctl status shows what delays the rest. ",
+                            "The size of the backlog is not known yet: %lld %s been read so far. closedloopctl "
+                            "status shows what is delaying the rest. ",
                             (long long)d->responses, d->responses == 1 ? "has" : "have");
-        buffer_put_literal(&b, "Alerts and escalations that were due meanwhile go out late. If the stop was not "
-                               "planned, look for its cause in the log: journalctl -u closedloopd.");
+        buffer_put_literal(&b, "Alerts and escalations that fell due during the outage are sent late. If the stop "
+                               "was not planned, look for the cause with journalctl -u closedloopd.");
         return buffer_text(&b);
 }
 

@@ -53,7 +53,7 @@ static int drill_fail(Txn *tx, DrillRow *d, Text fault)
 {
         d->fault = tx->batch->result.figures.drill_fault = arena_text(tx->batch->arena, fault);
         const ProblemRow row = problem_row(NOTICE_DRILL_FAILED, NULL, TEXT_NONE,
-                                           arena_textf(tx->arena, DRILL_MARK "drill %lld has failed: " TEXT_F,
+                                           arena_textf(tx->arena, DRILL_MARK "drill %lld failed: " TEXT_F,
                                                        (long long)d->row, TEXT_ARG(fault)));
         int r = store_drill_save(tx->store, d);
         if (r >= 0)
@@ -157,7 +157,7 @@ int drill_on_record(Txn *tx, const DeadLetterRow *record)
         else if (judged != RECORD_FLAGGED)
                 r = drill_fail(tx, &d, TEXT("no rule flags the test response"));
         else if (response_is_anonymous(answer.response))
-                r = drill_fail(tx, &d, TEXT("the test response has no customer"));
+                r = drill_fail(tx, &d, TEXT("the test response has no customer ID"));
         else
                 r = drill_open(tx, &d, &answer, record->key);
         (void)arena_free(answer.memory);
@@ -193,7 +193,7 @@ static int alert_await(Txn *tx, DrillRow *d, bool is_time_over)
         if (!is_time_over)
                 return 0;
         return drill_fail(tx, d,
-                          arena_textf(tx->arena, "no channel of " TEXT_F " has accepted the alert of case %lld",
+                          arena_textf(tx->arena, "no channel of " TEXT_F " accepted the alert for case %lld",
                                       TEXT_ARG(c.owner), (long long)c.number));
 }
 

@@ -34,7 +34,7 @@ static Text news_words(const Txn *tx, const Silence *s, const Zone *zone, WallTi
 {
         Buffer b = buffer_in(tx->arena);
         bool has_ended = s->state == SILENCE_ENDING;
-        buffer_putf(&b, "Silence %lld %s " TEXT_F "\nFor " TEXT_F ": " TEXT_F ". ", (long long)s->number,
+        buffer_putf(&b, "Silence %lld %s " TEXT_F "\nScope: " TEXT_F ". Reason: " TEXT_F ". ", (long long)s->number,
                     has_ended ? "ended" : "ends",
                     TEXT_ARG(wording_time(tx->arena, &(Reader){ zone, NULL }, read_at, s->until, DAY_NAMED)),
                     TEXT_ARG(silence_scope(s, tx->arena)),
@@ -43,10 +43,10 @@ static Text news_words(const Txn *tx, const Silence *s, const Zone *zone, WallTi
         buffer_putf(&b, "It %s back ", has_ended ? "held" : "holds");
         buffer_put_count(&b, held, "open case");
         if (held > 0)
-                buffer_putf(&b, "; alerts and reminders go on %s", has_ended ? "now" : "then");
+                buffer_putf(&b, "; alerts and reminders resume %s", has_ended ? "now" : "then");
         buffer_put_char(&b, '.');
         if (!has_ended)
-                buffer_putf(&b, " If it has to last: closedloopctl silence extend %lld --until TIME --by " TEXT_F,
+                buffer_putf(&b, " To extend it, run closedloopctl silence extend %lld --until TIME --by " TEXT_F,
                             (long long)s->number, TEXT_ARG(s->author));
         return buffer_text(&b);
 }
@@ -122,18 +122,18 @@ static bool territory_is_known(const Txn *tx, Text territory)
 static const char *scope_refusal(const Txn *tx, const Silence *s)
 {
         if (silence_scope(s, tx->arena).len == 0)
-                return "say what it is for: a rule, a source, a territory, a customer or a unit";
+                return "a silence needs a scope: --rule, --source, --territory, --customer or --unit";
         if (s->rule.data && !rule_find(&tx->config->rules, s->rule))
-                return "there is no rule of this name that asks for a call";
+                return "no rule with this name opens cases";
         if (s->source.data && !config_response_source(tx->config, s->source))
-                return "there is no source of this name";
+                return "there is no source with this name";
         if (s->territory.data && !territory_is_known(tx, s->territory))
-                return "this territory is not in territories.csv; if it is meant, put * behind it";
+                return "this territory is not in territories.csv; to use it anyway, add * after the name";
         if (s->unit.data && !roster_has_unit(&tx->config->roster, s->unit))
-                return "nobody in people.csv has this unit";
+                return "nobody in people.csv belongs to this unit";
         if (text_trim(s->reason).len == 0)
-                return "it takes a reason, for those who wonder why they hear nothing";
-        return session_silences(tx->session).count >= SILENCES_MAX ? "there are too many silences already: at most 256"
+                return "a reason is required, so that others know why notifications are held";
+        return session_silences(tx->session).count >= SILENCES_MAX ? "too many silences are active; the maximum is 256"
                                                                    : NULL;
 }
 
@@ -142,11 +142,11 @@ _Static_assert(SILENCES_MAX == 256 && SILENCE_DAYS_MAX == 90, "the messages stat
 static const char *end_refusal(const Txn *tx, WallTime until)
 {
         if (!wall_is_set(until))
-                return "there is no silence without an end";
+                return "a silence needs an end time (--until)";
         if (!wall_before(tx->now, until))
-                return "its end has passed already";
+                return "the end time is in the past";
         bool is_far = wall_since(until, tx->now).us > SILENCE_DAYS_MAX * SPAN_DAY.us;
-        return is_far ? "a silence ends within 90 days; it can be extended, and for good there are rules" : NULL;
+        return is_far ? "a silence can last at most 90 days; extend it later, or change the rules instead" : NULL;
 }
 
 static void silence_arm(const Txn *tx, Silence *s, WallTime until)
@@ -176,7 +176,7 @@ static int silence_change(Txn *tx, Silence *s, const char **ret_refusal)
         while (i < count && (rows[i].number != wish.number || rows[i].state >= SILENCE_ENDING))
                 i++;
         if (i >= count) {
-                *ret_refusal = "no silence of this number is in force";
+                *ret_refusal = "there is no active silence with this number";
                 return MIN_OF(count, 0);
         }
         *s = rows[i];
@@ -187,7 +187,7 @@ static int silence_change(Txn *tx, Silence *s, const char **ret_refusal)
         }
         *ret_refusal = end_refusal(tx, wish.until)
                                ?: wall_before(s->until, wish.until) ? NULL
-                                                                    : "it lasts that long already";
+                                                                    : "the silence already lasts until then";
         if (*ret_refusal)
                 return 0;
         silence_arm(tx, s, wish.until);
@@ -198,7 +198,7 @@ int silence_request(Session *session, Silence *s, WallTime now, Arena *arena, co
 {
         Txn tx = txn_new(session, arena, now);
         if (!roster_person(&session_config(session)->roster, s->author, now)) {
-                *ret_refusal = "--by must name the person in people.csv who answers for it";
+                *ret_refusal = "--by must name the responsible person in people.csv";
                 return 0;
         }
         *ret_refusal = NULL;

@@ -31,7 +31,7 @@ static int entry_end_with_list(Txn *tx, Delivery *row, const Delivery *list)
         delivery_end(row, list->state, list->ended_at);
         row->first_tried_at = list->first_tried_at;
         row->fate.code = list->fate.code;
-        row->detail = arena_textf(tx->arena, "with its list, on " TEXT_F, TEXT_ARG(list->channel));
+        row->detail = arena_textf(tx->arena, "sent with its list on " TEXT_F, TEXT_ARG(list->channel));
         int r = store_delivery_save(tx->store, row);
         return r < 0 || row->state != DELIVERY_ACCEPTED ? r : store_delivery_drop_others(tx->store, row, tx->now);
 }
@@ -43,7 +43,7 @@ static int entry_handle_bounce(Txn *tx, const ListSight *list, Delivery *row)
         if (list->state == DELIVERY_ACCEPTED) /* Another channel has accepted the list. */
                 return 0;
         delivery_end(row, DELIVERY_FAILED, tx->now);
-        row->detail = TEXT("the mail with its list came back");
+        row->detail = TEXT("the email with its list bounced");
         int r = store_delivery_record_bounce(tx->store, row);
         if (r < 0)
                 return r;

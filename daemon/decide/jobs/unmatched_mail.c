@@ -60,12 +60,12 @@ static Text notice_text(const Txn *tx, int64_t count)
 {
         const InboxAccess *inbox = &tx->config->inbox;
         return arena_textf(tx->arena,
-                           "%lld incoming %s matched no case.\nA customer may be waiting for an answer. Look in the "
+                           "%lld incoming %s matched no case.\nA customer may be waiting for a reply. Check the "
                            "mailbox of " TEXT_F
-                           "%s. The log has the times, under \"incoming mail was not applied to a case\".",
-                           (long long)count, count == 1 ? "mail" : "mails", TEXT_ARG(inbox->address),
+                           "%s. The log lists each one as \"incoming email was not applied to a case\".",
+                           (long long)count, count == 1 ? "email" : "emails", TEXT_ARG(inbox->address),
                            inbox->imap.data || inbox->graph.data
-                                   ? ", where such mail is kept and marked as read"
+                                   ? ", where such emails are kept and marked as read"
                                    : ", if your mail server keeps a copy of what it pipes to closedloopctl");
 }
 

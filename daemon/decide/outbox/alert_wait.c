@@ -112,7 +112,7 @@ static int wait_for_notice(Txn *tx, const LadderScene *scene, const Case *c, Del
         if (!step_is_about_the_owner(&(Step){ .why = row->why, .message = row->message })) {
                 if (c->owner_is_group) /* Another member's alert may have arrived. */
                         return 0;
-                const int r = outbox_drop(tx, row, TEXT("the alert, which arrived late, has said it"));
+                const int r = outbox_drop(tx, row, TEXT("covered by the alert, which arrived late"));
                 return r < 0 ? r : 1;
         }
 

@@ -52,7 +52,7 @@ static const char *case_drop_reason(const Txn *tx, const Case *c, const Delivery
 {
         const Message kind = row->message;
         if (is_postscript(kind))
-                return update_is_covered_by_later_alert(c, row) ? "a later alert has said it" : NULL;
+                return update_is_covered_by_later_alert(c, row) ? "covered by a later alert" : NULL;
         if (kind == MESSAGE_OUTCOME_QUESTIONED && delivery_follow_up_number(row) > 0 &&
             !follow_up_find(c->follow_ups, delivery_follow_up_number(row)))
                 return "the outcome has been checked";
@@ -66,16 +66,16 @@ static const char *case_drop_reason(const Txn *tx, const Case *c, const Delivery
         if (case_is_lost(c) ? kind == MESSAGE_LOSS_UNDONE : kind == MESSAGE_LOST && is_retry)
                 return "the outcome has changed"; /* A retry must not follow its own correction. */
         if (kind == MESSAGE_ALERT_FAILED && alert_failure_notice_is_redundant(tx, row))
-                return "the alert has been accepted, or will arrive as soon as this";
+                return "the alert was delivered, or would arrive no later than this notification";
         if (delivery_is_to_former_owner(row))
-                return text_equal(c->owner, row->recipient) ? "the case is theirs again" : NULL;
+                return text_equal(c->owner, row->recipient) ? "the case was reassigned back to the recipient" : NULL;
         if (outlasts_contact(kind))
                 return NULL;
         if (row->epoch != c->epoch)
                 return "the case was reassigned or reopened";
         const bool is_request = delivery_is_help_request(row) && c->state == CASE_CONTACTED;
         const bool needs_open_case = kind != MESSAGE_CONTACTED && kind != MESSAGE_CLOSED && !is_request;
-        return needs_open_case && c->state != CASE_OPEN ? "the customer was reached, or the case closed" : NULL;
+        return needs_open_case && c->state != CASE_OPEN ? "the customer was reached or the case was closed" : NULL;
 }
 
 const char *recipient_drop_reason(const Txn *tx, const Case *c, const Delivery *row)
@@ -85,9 +85,9 @@ const char *recipient_drop_reason(const Txn *tx, const Case *c, const Delivery *
         if (is_for_customer(row->message))
                 return customer_message_is_obsolete(tx, c, row) ? "the case has changed" : NULL;
         if (case_is_forgotten(c) && row->sequence < c->sequence)
-                return "the customer was erased";
+                return "the customer's data was erased";
         if (row->changes.data)
-                return outbox_edit_is_obsolete(tx, c, row) ? "a later edit replaces it" : NULL;
+                return outbox_edit_is_obsolete(tx, c, row) ? "replaced by a later edit" : NULL;
         if (is_of_follow_up(row->message) && row->message != MESSAGE_COMMITMENT_SETTLED)
                 return follow_up_drop_reason(tx, delivery_follow_up(c, row), row);
         return case_drop_reason(tx, c, row);

@@ -155,7 +155,7 @@ static int acceptance_record(Txn *tx, Delivery *row, const Delivery *sent)
         const bool is_whole = sent->obstacle != OBSTACLE_CONTENT;
         if (!is_whole)
                 row->detail = arena_join(tx->arena, row->detail,
-                                         TEXT("; sent without the customer's words, after a rejection"));
+                                         TEXT("; resent without the customer's comments after a rejection"));
         delivery_end(row, DELIVERY_ACCEPTED, tx->now);
         int r = store_delivery_save(tx->store, row);
         if (r >= 0)
@@ -204,7 +204,7 @@ static int failure_report(Txn *tx, const Delivery *row, bool is_of_target)
 {
         Text words = error_text_safe_to_store(tx, row);
         return delivery_problem_report(tx, row, is_of_target,
-                                       arena_textf(tx->arena, "it failed for \"" TEXT_F "\": " TEXT_F,
+                                       arena_textf(tx->arena, "delivery failed for \"" TEXT_F "\": " TEXT_F,
                                                    TEXT_ARG(row->recipient), TEXT_ARG(words)));
 }
 
@@ -258,12 +258,13 @@ static int fallback_start_and_report(Txn *tx, Delivery *row, bool is_of_target, 
         if (r < 0)
                 return r;
         if (channel_is_blocked_by_auth_or_quota(tx, row))
-                r = delivery_problem_report(tx, row, true, arena_join(tx->arena, TEXT("it is blocked: "), words));
+                r = delivery_problem_report(tx, row, true,
+                                            arena_join(tx->arena, TEXT("the channel is blocked: "), words));
         else if (tried.us < SPAN_MINUTE.us && row->fate.is_rejection)
                 r = failure_report(tx, row, is_of_target);
         else
                 r = delivery_problem_report(tx, row, is_of_target,
-                                            arena_join(tx->arena, TEXT("it has not worked for "),
+                                            arena_join(tx->arena, TEXT("the channel has been failing for "),
                                                        outage_duration_text(tx->arena, tried), whom, TEXT(": "),
                                                        words));
         return r < 0 ? r : result_propagate(tx, row);
@@ -332,8 +333,8 @@ static int delivery_defer_or_fail(Txn *tx, Delivery *row, bool is_of_target, Spa
         if (!wall_is_set(row->first_tried_at))
                 row->first_tried_at = tx->now;
         if (row->attempts == 0)
-                row->detail = is_of_target ? TEXT("not tried yet: the channel does not work")
-                                           : TEXT("not tried yet: earlier messages to this recipient are waiting");
+                row->detail = is_of_target ? TEXT("not tried yet: the channel is failing")
+                                           : TEXT("not tried yet: earlier notifications to this recipient are queued");
         Span left = retry_time_left(tx, row, channel);
         if (left.us <= 0)
                 return delivery_give_up(tx, row, channel, is_of_target);
@@ -546,7 +547,7 @@ static int bounce_record_for_delivery(Txn *tx, Delivery *row, const Bounce *boun
                                        : 0;
         row->fate.kind = bounce->blame == BLAME_ADDRESS ? FATE_GONE : FATE_PERMANENT;
         row->fate.blame = bounce->blame;
-        row->detail = arena_join(tx->arena, TEXT("the mail came back: "),
+        row->detail = arena_join(tx->arena, TEXT("the email bounced: "),
                                  bounce->status.data ? bounce->status : TEXT("no status code"),
                                  text_from(blame_advice(bounce->blame)));
         delivery_end(row, DELIVERY_FAILED, tx->now);

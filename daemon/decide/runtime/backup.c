@@ -156,7 +156,7 @@ static void child_reap(Backup *b)
         b->child = 0;
         if (!WIFEXITED(status) || WEXITSTATUS(status) != 0)
                 backup_fail(b, -EUCLEAN,
-                            b->said.len > 0 ? text_trim(buffer_text(&b->said)) : TEXT("the copy could not be checked"));
+                            b->said.len > 0 ? text_trim(buffer_text(&b->said)) : TEXT("the backup could not be verified"));
 }
 
 static int on_said(sd_event_source *source UNUSED, int fd, uint32_t revents UNUSED, void *userdata)
@@ -229,8 +229,9 @@ static Text sandbox_advice(const Config *config, Arena *arena)
         const Text path = config->sqlite_path;
         const char *slash = memrchr(path.data, '/', path.len);
         return arena_textf(arena,
-                           ". The service writes the copy as its own user, in a sandbox. Name a file in %.*s and move it "
-                           "from there; or give the service the directory, and add it to the unit's ReadWritePaths=",
+                           ". The service writes the backup as its own user, in a sandbox. Choose a file in %.*s "
+                           "and move it afterwards, or make the service the owner of the directory and add it to "
+                           "ReadWritePaths= in the unit",
                            (int)(slash ? slash - path.data : 1), slash ? path.data : ".");
 }
 
@@ -265,7 +266,7 @@ static void step_done(void *userdata)
         }
         int r = b->error == 0 ? check_start(b) : 0;
         if (r < 0)
-                backup_fail(b, r, arena_textf(b->arena, "could not check the copy: %s", strerror(-r)));
+                backup_fail(b, r, arena_textf(b->arena, "could not verify the backup: %s", strerror(-r)));
         if (b->error != 0)
                 copy_end(b);
 }
@@ -284,12 +285,12 @@ static bool would_fill_the_store(const Maintenance *m, Text file)
 
 bool backup_start(Maintenance *m, Text file, BackupDone done, void *userdata, const char **ret_reason)
 {
-        *ret_reason = m->backup                                 ? "a backup is under way already"
+        *ret_reason = m->backup                                 ? "a backup is already running"
                       : m->is_stopping                          ? "the service is stopping"
                       : !file.data                              ? NULL
-                      : file.len == 0 || file.data[0] != '/'    ? "the file's path has to begin with \"/\""
+                      : file.len == 0 || file.data[0] != '/'    ? "the file's path must be absolute"
                       : file.len >= sizeof(m->last_backup.file) ? "the file's path is too long"
-                      : would_fill_the_store(m, file) ? "the database's disk is full: name a file on another one"
+                      : would_fill_the_store(m, file) ? "the database's disk is full; choose a file on another disk"
                                                       : NULL;
         if (*ret_reason)
                 return false;

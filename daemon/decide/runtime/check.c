@@ -19,7 +19,8 @@ static void check_done(void *userdata)
                 return;
         if (m->check.is_too_large)
                 notice_log(NOTICE_STORE_CHECKED, ABOUT_NOTHING,
-                           "not here, it is too large for that: closedloopctl backup checks its copy");
+                           "skipped because the database is too large; closedloopctl backup checks each backup "
+                           "instead");
         else
                 notice_log(NOTICE_STORE_CHECKED, ABOUT_NOTHING, "%d tables passed the check", m->check.checked);
 }

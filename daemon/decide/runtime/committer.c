@@ -358,9 +358,11 @@ static void low_follow(Committer *c, const Batch *batch)
                 return;
         c->is_low = batch->result.is_low;
         if (c->is_low) {
-                trouble_set(c, c->is_used_up ? TEXT("the disk is full and the reserve is used up: no responses are consumed, "
+                trouble_set(c, c->is_used_up ? TEXT("the disk is full and the reserve is used up: no records are "
+                                                    "being consumed, "
                                                     "and actions may be refused")
-                                             : TEXT("the disk is full: no responses are consumed; actions are still recorded"));
+                                             : TEXT("the disk is full: no records are being consumed, but actions "
+                                                    "are still recorded"));
                 notice_log_plain(NOTICE_STORE_LOW, ABOUT_NOTHING);
         }
 }
@@ -471,7 +473,7 @@ static void batch_failed(Committer *c, Batch *batch, bool was_hanging)
                 notice_log(NOTICE_STORE_WAITING, ABOUT_NOTHING, TEXT_F, TEXT_ARG(batch->result.error_text));
         c->is_used_up |= batch->result.error == -ENOSPC;
         c->is_low = false; /* worse than that */
-        trouble_set(c, batch->result.error_text.len > 0 ? batch->result.error_text : TEXT("a write has failed"));
+        trouble_set(c, batch->result.error_text.len > 0 ? batch->result.error_text : TEXT("a write failed"));
         urgent_answer(batch);
         if (batch->is_urgent)
                 (void)batch_free(batch);

@@ -52,7 +52,7 @@ static void store_run(void *userdata, Session *session, WallTime now)
         Subscriber *s = userdata;
         const Absence all = { .origin = s->config->absence_feeds[s->index].name };
         if (!s->fault && absences_replace(session, &all, s->leave.absences, now) < 0)
-                s->fault = "it could not be stored";
+                s->fault = "the calendar could not be stored";
 }
 
 static void store_done(void *userdata)
@@ -69,7 +69,8 @@ static void store_done(void *userdata)
                                name, s->fault);
         const LeaveCalendar *leave = &s->leave;
         if (!s->fault && (known->failures > 0 || known->strangers != leave->strangers))
-                notice_log(NOTICE_CALENDAR_READ, ABOUT_NOTHING, "%s: absences %zu, events of nobody in people.csv %zu",
+                notice_log(NOTICE_CALENDAR_READ, ABOUT_NOTHING, "%s: absences: %zu; events that match nobody in "
+                                                                "people.csv: %zu",
                            name, leave->absences.count, leave->strangers);
         for (size_t i = 0; !s->fault && known->warnings != leave->warning_count && i < leave->warning_count; i++)
                 notice_log(NOTICE_CALENDAR_EVENT_SKIPPED, ABOUT_NOTHING, "%s: %s", name, leave->warnings[i].data);

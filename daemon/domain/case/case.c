@@ -653,7 +653,7 @@ static void verb_correct(CaseWork *w)
 static void verb_take(CaseWork *w)
 {
         if (!w->c->owner_is_group) {
-                w->refusal = "the case has an owner already";
+                w->refusal = "the case already has an owner";
                 return;
         }
         owner_change(w);
@@ -667,7 +667,7 @@ static void verb_take(CaseWork *w)
 static void verb_give(CaseWork *w)
 {
         if (text_equal(w->event->owner, w->c->owner)) {
-                w->refusal = "the case belongs to them already";
+                w->refusal = "the case already belongs to them";
                 return;
         }
         bool goes_on = w->c->state == CASE_OPEN && w->event->has_steps;
@@ -688,7 +688,7 @@ static const char *end_refusal(const Case *c, const CaseEvent *e)
         if (e->outcome < OUTCOME_LOST && !wall_is_set(c->contacted_at))
                 return PHRASE("the customer must be contacted before you can choose this outcome");
         if (e->outcome == OUTCOME_UNREACHABLE && c->attempts_apart < e->attempts_needed)
-                return "the policy asks for more attempts, with its pause between them, before a customer counts as "
+                return "the policy requires more attempts, with a pause between them, before a customer counts as "
                        "unreachable";
         return NULL;
 }

@@ -79,7 +79,7 @@
         X(OPEN,      CLOSE,       END,    CLOSED,    NULL)                                          \
         X(OPEN,      FORGET,      FORGET, CLOSED,    NULL)                                          \
         X(OPEN,      UNDO,        BACK,   OPEN,      NULL)                                          \
-        X(OPEN,      REOPEN,      REFUSE, OPEN,      "the case is open already")                    \
+        X(OPEN,      REOPEN,      REFUSE, OPEN,      "the case is already open")                    \
         X(OPEN,      PLAN,        WAIT,   OPEN,      NULL)                                          \
         X(OPEN,      APPOINTMENT, WAIT,   OPEN,      NULL)                                          \
         X(OPEN,      COMMIT,      TRACK,  OPEN,      NULL)                                          \
@@ -138,7 +138,7 @@
         X(CLOSED,    CONTACT,     ANSWER, CLOSED,    NULL)                                          \
         X(CLOSED,    CLAIM,       REFUSE, CLOSED,    PHRASE("the case is closed"))                          \
         X(CLOSED,    ASSIGN,      REFUSE, CLOSED,    PHRASE("the case is closed"))                          \
-        X(CLOSED,    CLOSE,       REFUSE, CLOSED,    "the case is closed already")                  \
+        X(CLOSED,    CLOSE,       REFUSE, CLOSED,    "the case is already closed")                  \
         X(CLOSED,    FORGET,      FORGET, CLOSED,    NULL)                                          \
         X(CLOSED,    UNDO,        BACK,   OPEN,      NULL)                                          \
         X(CLOSED,    REOPEN,      GO_ON,  OPEN,      NULL)                                          \

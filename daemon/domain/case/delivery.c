@@ -29,7 +29,7 @@ DEFINE_TEXT(Hold, hold)
 
 const char *blame_advice(Blame blame)
 {
-        return blame == BLAME_AUTHENTICATION ? "; check SPF and DKIM of the sender's domain"
-               : blame == BLAME_SENDER       ? "; the server refuses our sender, not the recipient"
+        return blame == BLAME_AUTHENTICATION ? "; check the SPF and DKIM records of the sender's domain"
+               : blame == BLAME_SENDER       ? "; the server rejects our sender address, not the recipient"
                                              : "";
 }

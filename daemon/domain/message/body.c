@@ -158,12 +158,13 @@ static bool json_is_good(const BodyTrial *t, size_t name, bool is_alone)
                 return true;
         t->reterr->offset = mustache_origin(t->body->template, values, offset);
         t->reterr->message =
-                text_from(is_alone ? "this is not JSON where no value is known"
-                                   : "this is not JSON. A text needs quotes; a form or XML needs its content_type");
+                text_from(is_alone ? "the body is not valid JSON when its variables are empty"
+                                   : "the body is not valid JSON. Put text in quotes, or set content_type for a "
+                                     "form or XML");
         if (is_state(name))
-                t->reterr->message = arena_textf(t->arena, "this is not JSON where the case is %s", t->names[name]);
+                t->reterr->message = arena_textf(t->arena, "the body is not valid JSON when the case is %s", t->names[name]);
         else if (name != NO_NAME && !is_severity(name))
-                t->reterr->message = arena_textf(t->arena, "this is not JSON where there is %s \"%s\"",
+                t->reterr->message = arena_textf(t->arena, "the body is not valid JSON when there is %s \"%s\"",
                                                  is_alone ? "only" : "no", t->names[name]);
         return false;
 }

@@ -10,7 +10,7 @@ enum {
         FLAG_MULTI_LABEL = 1
 };
 
-static const char DAMAGED[] = "it is damaged or incomplete; copy or train it again";
+static const char DAMAGED[] = "the file is damaged or incomplete; copy it again or retrain the model";
 
 /* Returns the combined size of the hashes, the IDF values and the weights in a file. */
 static uint64_t table_bytes(uint64_t feature_count, uint64_t label_count)
@@ -109,7 +109,9 @@ const char *model_decode(Text bytes, Arena *arena, Model *ret)
         Text rest = text_from_offset(body, sizeof(MAGIC) - 1), end = text_from_offset(bytes, body.len);
         const uint64_t version = number_take(&rest, sizeof(uint32_t)), flags = number_take(&rest, sizeof(uint32_t));
         if (version != MODEL_VERSION)
-                return arena_textf(arena, "it has format version %u, and this release reads version %d; train it again",
+                return arena_textf(arena,
+                                   "it has format version %u, but this release reads version %d; retrain the "
+                                   "model",
                                    (unsigned)version, MODEL_VERSION)
                         .data;
         Model model = { .is_multi_label = flags == FLAG_MULTI_LABEL, .checksum = number_take(&end, CHECKSUM_BYTES) };

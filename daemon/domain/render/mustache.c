@@ -32,7 +32,7 @@ static Text unknown_name(const Compiler *c, Text name)
         for (size_t i = 0; i < c->name_count; i++)
                 suggestion_offer(&s, text_from(c->names[i]));
         Text hint = arena_join(c->parser.arena, TEXT(". Did you mean \""), s.nearest, TEXT("\"?"));
-        return arena_textf(c->parser.arena, "there is no \"" TEXT_F "\" for templates%s", TEXT_ARG(name),
+        return arena_textf(c->parser.arena, "unknown variable \"" TEXT_F "\" in the template%s", TEXT_ARG(name),
                            s.nearest.data ? hint.data : "");
 }
 
@@ -48,12 +48,12 @@ static void tag_add(TemplateParser *p, TemplateNode tag)
         if (tag.text.len == 0)
                 template_fail(p, tag.offset, TEXT("a tag needs a name"));
         else if (!text_is_word(tag.text, "_") || tag.text.len > 64)
-                template_fail(p, offset, TEXT("a name is made of letters, digits and _"));
+                template_fail(p, offset, TEXT("a name may contain only letters, digits and _"));
         else if (tag.name == c->name_count)
                 template_fail(p, offset, unknown_name(c, tag.text));
         else if (tag.sigil == '/' && open != tag.name)
                 template_fail(p, offset,
-                              arena_textf(p->arena, "the section to be ended here is \"%s\"", c->names[open]));
+                              arena_textf(p->arena, "expected the end of section \"%s\"", c->names[open]));
         else
                 template_add(p, tag);
 }
@@ -62,10 +62,10 @@ static void tag_add(TemplateParser *p, TemplateNode tag)
 static const char *sigil_refuse(char sigil)
 {
         if (sigil == '{' || sigil == '&')
-                return "nothing is escaped in a template, so {{name}} is all there is";
+                return "templates do not escape values; use {{name}}";
         if (sigil == '>' || sigil == '<' || sigil == '$')
                 return "a template cannot include another one";
-        return sigil == '=' ? "the braces of tags cannot be changed" : NULL;
+        return sigil == '=' ? "tag delimiters cannot be changed" : NULL;
 }
 
 int mustache_compile(Arena *arena, Text source, const char *const *names, size_t name_count, Mustache **ret,
@@ -74,7 +74,7 @@ int mustache_compile(Arena *arena, Text source, const char *const *names, size_t
         static const TemplateSyntax SYNTAX = { "{{", "}}", "#^/!", "#^", .removes_lines = true, sigil_refuse, tag_add };
         Compiler c = { { &SYNTAX, arena }, arena_text(arena, source.data ? source : TEXT("")), names, name_count };
         if (c.source.len > SOURCE_BYTES_MAX)
-                template_fail(&c.parser, SOURCE_BYTES_MAX, TEXT("a template may have at most 64 KiB"));
+                template_fail(&c.parser, SOURCE_BYTES_MAX, TEXT("a template must not exceed 64 KiB"));
         if (!text_is_utf8(c.source))
                 template_fail(&c.parser, 0, TEXT("the template is not UTF-8"));
         if (!template_parse(&c.parser, c.source)) {

@@ -15,12 +15,12 @@ void template_add(TemplateParser *p, TemplateNode node)
 {
         const bool is_section = is_among(node.sigil, p->syntax->section_sigils);
         if (node.sigil == '/' && p->depth == 0) {
-                template_fail(p, node.offset, TEXT("this ends a section that was not begun"));
+                template_fail(p, node.offset, TEXT("this closing tag has no matching opening tag"));
         } else if (node.sigil == '/') {
                 const size_t section = p->open[--p->depth];
                 p->nodes[section].descendants = p->count - section - 1;
         } else if (is_section && p->depth == TEMPLATE_DEPTH_MAX) {
-                template_fail(p, node.offset, TEXT("sections are nested more than 16 deep"));
+                template_fail(p, node.offset, TEXT("sections are nested more than 16 levels deep"));
         } else {
                 if (is_section)
                         p->open[p->depth++] = p->count;
@@ -61,7 +61,8 @@ static TemplateNode tag_read(TemplateParser *p, Text source, size_t *begin, size
         if (refusal)
                 template_fail(p, *begin, text_from(refusal));
         if (close == source.len)
-                template_fail(p, *begin, arena_textf(p->arena, "this tag has no \"%s\"", syntax->close));
+                template_fail(p, *begin,
+                              arena_textf(p->arena, "this tag is missing its closing \"%s\"", syntax->close));
         *end = close + strlen(syntax->close);
         if (tag.text.len > 0 && is_among(tag.text.data[0], syntax->sigils))
                 tag.sigil = tag.text.data[0];
@@ -90,7 +91,7 @@ const TemplateNode *template_parse(TemplateParser *p, Text source)
         const TemplateNode *open = p->depth > 0 ? &p->nodes[p->open[p->depth - 1]] : NULL;
         if (open)
                 template_fail(p, open->offset,
-                              arena_textf(p->arena, "the section \"" TEXT_F "\" is not ended", TEXT_ARG(open->text)));
+                              arena_textf(p->arena, "the section \"" TEXT_F "\" is not closed", TEXT_ARG(open->text)));
         p->nodes[0].descendants = p->count - 1;
         return p->fault.message.data ? NULL : p->nodes;
 }

@@ -177,7 +177,7 @@ static Party chain_follow(const Staff *staff, Text id, Asked *asked)
                                                                              : TEXT_NONE;
         }
         if (text_is_among(id, asked->ids + before, asked->count - before))
-                buffer_put_literal(&asked->trail, ", the delegates go round in a circle");
+                buffer_put_literal(&asked->trail, ", and the delegates form a loop");
         return (Party){ 0 };
 }
 

@@ -10,7 +10,7 @@ static const char *const PERSON_PHRASES[] = {
         "% is not|no in|longer",
         "% was alerted",
         "% has a day",
-        "% has planned|given|had|done|accepted|left",
+        "% has planned|given|had|already|reached|left",
         "% has no|not usable|started|working",
         "% stands|takes in|it|over",
         "% over *",
@@ -21,9 +21,9 @@ static const char *const PERSON_PHRASES[] = {
         "case|failed|again for %",
         "weekly|review list of %",
         "is|stay|stays with %",
-        "told by %",
+        "recorded|action by %",
+        "channel of %",
         "over from %",
-        "was to reach %",
         "silence * of %",
         "case * by %",
         "owner|person %",
@@ -36,8 +36,8 @@ static const char *const PERSON_PHRASES[] = {
         "#|commitment|appointment from * to %",
         "territory * % to @",
         "territory * @ to %",
-        "others|called * of %",
-        "gone %",
+        "reassigned|called * of %",
+        "removed %",
         "% formerly",
         "address or channel %",
 };
@@ -100,7 +100,7 @@ const char *person_gone_reason(const Roster *roster, Text id, WallTime at)
                 return "has not started yet";
         if (roster_person_last(roster, id, at) || (roster_named(roster, id) && text_ends(id, TEXT(":former"))))
                 return "has left";
-        return roster_named(roster, id) ? "is not in people.csv any more" : "is not in people.csv";
+        return roster_named(roster, id) ? "is no longer in people.csv" : "is not in people.csv";
 }
 
 typedef struct Sentence {
@@ -197,7 +197,7 @@ Text person_labels_insert(const Roster *roster, Text sentence, Arena *arena)
                 const size_t start = (size_t)(id.data - sentence.data), end = start + id.len;
                 const Text gap = { sentence.data + copied, start - copied };
                 const bool is_named = text_ends(gap, arena_join(arena, name, TEXT(" ("))) ||
-                                      text_ends(gap, arena_join(arena, name, TEXT(" has the id ")));
+                                      text_ends(gap, arena_join(arena, name, TEXT(" has the ID ")));
                 if (is_named || !word_refers_to_person(&s, i, copied > 0 && is_list_gap(gap)))
                         continue;
                 /* Quoted text is cited from a file, so the name goes after the closing quote. */

@@ -94,7 +94,7 @@ int audit_store(const Audit *a, const AuditBatch *batch, Session *session, WallT
 Text replay_advice(const Audit *a)
 {
         char since[ISO8601_BYTES];
-        return arena_textf(a->arena, "run closedloopctl replay --source " TEXT_F " --since %s to alert for them",
+        return arena_textf(a->arena, "run closedloopctl replay --source " TEXT_F " --since %s to send their alerts",
                            TEXT_ARG(a->source->name), wall_format(a->rule_changed.oldest, since).data);
 }
 

@@ -54,7 +54,7 @@ static int obsolete_source_problems_close(Txn *tx, Text changed_source)
                         r = problem_close(tx, &rows[i], "the source was removed");
                 else if (text_equal(rows[i].subject, changed_source) && is_about_mapping(id))
                         r = problem_close(tx, &rows[i],
-                                          "the source's settings have changed, so the check starts again");
+                                          "the source's settings have changed, so the check has restarted");
                 if (r < 0)
                         return r;
         }

@@ -485,7 +485,7 @@ int second_opinion_assess_batch(const Audit *a, Txn *tx, AuditBatch *batch)
         for (size_t i = 0; i < batch->count && r >= 0; i++) {
                 AuditItem *item = &batch->items[i];
                 item->sign = SIGN_MAX;
-                item->cause = item->fault.data ? arena_join(tx->arena, TEXT("the fault is: "), item->fault) : TEXT_NONE;
+                item->cause = item->fault.data ? arena_join(tx->arena, TEXT("the error is: "), item->fault) : TEXT_NONE;
                 item->is_dissatisfied = is_flagged(item);
                 if (item->is_dissatisfied) {
                         item->sign = flagged_response_warning_sign(a, item, tx->arena);

@@ -32,7 +32,7 @@ static void position_put(Buffer *b, const Place *at)
 
 static void dead_letters_put(Buffer *b, Text topic, const OpenDeadLetters *letters)
 {
-        buffer_putf(b, "\nThese records of topic \"" TEXT_F "\" could not be read, so they caused no alert:",
+        buffer_putf(b, "\nThese records of topic \"" TEXT_F "\" could not be read, so they triggered no alerts:",
                     TEXT_ARG(topic));
         for (int i = 0; i < letters->row_count; i++) {
                 position_put(b, &letters->rows[i].place);
@@ -41,24 +41,24 @@ static void dead_letters_put(Buffer *b, Text topic, const OpenDeadLetters *lette
         if (letters->count > letters->row_count)
                 buffer_putf(b, "\n- and %lld more", (long long)(letters->count - letters->row_count));
         buffer_put_literal(
-                b, "\nclosedloopctl dead-letters shows the reasons. Have the producer resend a malformed record; "
-                   "or correct the source's settings, reload, and run closedloopctl replay --all.\n");
+                b, "\nclosedloopctl dead-letters shows the reasons. If a record is malformed, have the producer "
+                   "resend it. Otherwise correct the source's settings, reload, and run closedloopctl replay --all.\n");
 }
 
 static void paths_put(Buffer *b, const Source *source, const NewPaths *paths)
 {
         buffer_putf(b,
                     "\nThese records of topic \"" TEXT_F
-                    "\" could not be classified, and have fields that the classified "
-                    "records lack. A form may have been changed or translated:",
+                    "\" could not be classified, and have fields that the other records lack. The survey may have "
+                    "been changed or translated:",
                     TEXT_ARG(source->topic));
         for (size_t i = 0; i < paths->count; i++)
                 position_put(b, &paths->examples[i]);
         buffer_putf(b,
                     "\nCheck one with closedloopctl map test " TEXT_F
                     " FILE. If it has a score, add the paths to the source's "
-                    "fields, reload, and run closedloopctl audit --repair. Further records with these fields get no "
-                    "notice.\n",
+                    "fields, reload, and run closedloopctl audit --repair. Further records with these fields will "
+                    "not be reported.\n",
                     TEXT_ARG(source->name));
 }
 

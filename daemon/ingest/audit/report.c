@@ -7,22 +7,23 @@ static const struct {
         const char *name, *cause, *remedy;
 } REASONS[MISSING_REASON_MAX] = {
         [MISSING_NOT_PROCESSED] = { "not_processed",
-                                    "the stored offset is past the record, but the response is not in the database" },
-        [MISSING_SKIPPED] = { "skipped", "the partition's offset was set past the record" },
-        [MISSING_BEFORE_START] = { "before_start", "the record is older than the source's start" },
+                                    "the record was consumed, but the response is not in the database" },
+        [MISSING_SKIPPED] = { "skipped", "the partition's offset was moved past the record" },
+        [MISSING_BEFORE_START] = { "before_start", "the record is older than source.start" },
         [MISSING_UNREAD] = { "unread", "the daemon has not reached the record and is making no progress",
-                             "closedloopctl status says why" },
-        [MISSING_DEAD_LETTER] = { "dead_letter", "the record became a dead letter, and can be read now" },
+                             "Run closedloopctl status to see why" },
+        [MISSING_DEAD_LETTER] = { "dead_letter", "the record became a dead letter, but is now readable" },
         [MISSING_SOURCE_CHANGED] = { "source_changed",
-                                     "the record was passed over before the source's mapping or topic changed" },
-        [MISSING_ID_CONFLICT] = { "id_conflict", "another customer's response has the same id",
-                                  "make fields.id unique, reload, then use --repair" },
+                                     "the record was skipped before the source's mapping or topic changed" },
+        [MISSING_ID_CONFLICT] = { "id_conflict", "another customer's response has the same ID",
+                                  "Make fields.id unique. Then reload and run audit --repair" },
         [MISSING_UNDELIVERED] = { "undelivered", "the case's notifications failed on every channel",
-                                  "fix the channel (closedloopctl deliveries --failed) and use --repair, or assign the "
+                                  "Fix the channel (see closedloopctl deliveries --failed) and run audit --repair, "
+                                  "or assign the "
                                   "case to somebody else" },
         [MISSING_NO_PERSON] = { "no_person", "no notification to a person is queued or scheduled for the case" },
-        [MISSING_ID_REUSED] = { "id_reused", "a new response has the id of one whose case was over",
-                                "set updates or make fields.id composite, reload, then use --repair" },
+        [MISSING_ID_REUSED] = { "id_reused", "a new response reuses the ID of a response whose case had ended",
+                                "Set updates, or add a second field to fields.id. Then reload and run audit --repair" },
 };
 
 const char *audit_reason_name(AuditReason reason)
@@ -123,6 +124,6 @@ void audit_report_write(const AuditReport *report, JsonWriter *w)
                         json_object(w, J_WORD("reason", REASONS[i].name), J_INTEGER("count", report->reasons[i]),
                                     J_WORD("cause", REASONS[i].cause),
                                     J_WORD("remedy", REASONS[i].remedy ? REASONS[i].remedy
-                                                                       : "run the audit again with --repair"));
+                                                                       : "Run the audit again with --repair"));
         json_close(w, ']');
 }

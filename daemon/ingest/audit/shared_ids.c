@@ -70,7 +70,7 @@ Text shared_customer_ids_text(const SharedIds *found, Arena *arena)
         buffer_putf(&b, "case %lld has responses from at least %d people", (long long)found->case_number,
                     found->people);
         if (found->cases > 1) {
-                buffer_put_literal(&b, "; likewise ");
+                buffer_put_literal(&b, "; the same applies to ");
                 buffer_put_count(&b, found->cases - 1, "other case");
         }
         return buffer_text(&b);

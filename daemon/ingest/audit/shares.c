@@ -57,33 +57,33 @@ static const struct {
         /* clang-format off */
         [SIGN_TOO_OLD] = { "dissatisfied responses were too old to alert", "check fields.submitted and max_age",
                            8, { 15, 0.5 }, .base = OF_DISSATISFIED },
-        [SIGN_ANONYMOUS] = { "dissatisfied responses name no customer", "check fields.customer",
+        [SIGN_ANONYMOUS] = { "dissatisfied responses have no customer ID", "check fields.customer",
                              8, { 15, 0.75 }, { 10, 0.2 }, OF_DISSATISFIED },
-        [SIGN_DUPLICATE] = { "dissatisfied responses repeat an id with other content",
-                             "make fields.id composite, or set updates", 8, { 15, 0.5 }, { 10, 0.2 }, OF_DISSATISFIED },
-        [SIGN_ONE_CASE] = { "dissatisfied responses joined a case that has ten or more",
-                            "check that fields.customer names one person", 8, { 15, 0.5 }, .base = OF_DISSATISFIED },
+        [SIGN_DUPLICATE] = { "dissatisfied responses reuse an ID with different content",
+                             "add a second field to fields.id, or set updates", 8, { 15, 0.5 }, { 10, 0.2 }, OF_DISSATISFIED },
+        [SIGN_ONE_CASE] = { "dissatisfied responses joined a case with ten or more responses",
+                            "check that fields.customer identifies one person", 8, { 15, 0.5 }, .base = OF_DISSATISFIED },
         [SIGN_ALL_FLAGGED] = { "responses are flagged", "check the score's path and scale, and the rules",
                                0, { 29, 0.95 }, .base = OF_CLASSIFIED },
-        [SIGN_LOST] = { "dissatisfied customers reached nobody",
+        [SIGN_LOST] = { "dissatisfied customers triggered no alert",
                         "correct the source's fields or the producer, reload, then run closedloopctl audit --repair",
                         5, { 5, 0.08 }, .base = OF_DISSATISFIED },
-        [SIGN_RULE_CHANGED] = { "dissatisfied customers were not flagged by the rules that applied then",
+        [SIGN_RULE_CHANGED] = { "dissatisfied customers were not flagged by the rules in effect at the time",
                                 NULL, /* replay_advice() supplies the advice */
                                 0, { 5, 0.08 }, .base = OF_DISSATISFIED },
         [SIGN_UNCLASSIFIED] = { "records could not be classified", "check the source's fields",
                                 10, { 10, 0.09 }, .base = OF_RECORDS },
         [SIGN_UNREADABLE] = { "records are unreadable", "see closedloopctl dead-letters",
                               10, { 10, 0.09 }, .base = OF_RECORDS },
-        [SIGN_NO_RESPONSE] = { "records were ignored", "check the source's ignore, split and tombstones",
+        [SIGN_NO_RESPONSE] = { "records were ignored", "check the source's ignore, split and tombstones options",
                                0, { 20, 0.5 }, .base = OF_RECORDS },
-        [SIGN_IGNORED] = { "responses that look dissatisfied were ignored", "check the source's ignore",
+        [SIGN_IGNORED] = { "responses that look dissatisfied were ignored", "check source.ignore",
                            8, { 10, 0.75 }, { 10, 0.2 }, OF_DISSATISFIED },
-        [SIGN_UNFLAGGED] = { "responses that look dissatisfied match no call rule", "check the rules",
+        [SIGN_UNFLAGGED] = { "responses that look dissatisfied match no rule that opens a case", "check the rules",
                              5, { 5, 0.75 }, { 8, 0.08 }, OF_DISSATISFIED },
-        [SIGN_OTHER_SCORE] = { "responses that look dissatisfied were taken for satisfied", "check the score's path",
+        [SIGN_OTHER_SCORE] = { "responses that look dissatisfied were classified as satisfied", "check the score's path",
                                5, { 8, 0.3 }, { 8, 0.08 }, OF_DISSATISFIED },
-        [SIGN_OVERRIDDEN] = { "responses that look dissatisfied were exempted by a rule that overrides",
+        [SIGN_OVERRIDDEN] = { "responses that look dissatisfied were exempted by an overriding rule",
                               "check that rule and its fields", 8, { 15, 0.75 }, .base = OF_DISSATISFIED },
         [SIGN_SHADOW] = { "dissatisfied responses took a shadow or control route",
                           "check the routes and their fields; if these cases were meant to be live, call the customers that "
@@ -91,7 +91,7 @@ static const struct {
                           8, .base = OF_DISSATISFIED },
         [SIGN_CLOSED] = { "dissatisfied responses were closed or erased before anybody was notified",
                           "see closedloopctl cases --state closed", 8, .base = OF_DISSATISFIED },
-        [SIGN_FEW_FLAGGED] = { "responses are taken for satisfied",
+        [SIGN_FEW_FLAGGED] = { "responses are classified as satisfied",
                                "check the rules, and whether the survey fills in a default score",
                                10, .base = OF_CLASSIFIED },
         /* clang-format on */
@@ -350,7 +350,7 @@ static void evidence_put(Buffer *b, const Audit *a, AuditSign sign, Ratio whole)
         for (int64_t i = MAX_OF(e->count - EXAMPLES, INT64_C(0)); i < e->count; i++)
                 buffer_putf(b, " %d/%lld", e->examples[i % EXAMPLES].partition,
                             (long long)e->examples[i % EXAMPLES].offset);
-        buffer_put_literal(b, ". To do: ");
+        buffer_put_literal(b, ". What to do: ");
         buffer_put(b, sign == SIGN_RULE_CHANGED ? replay_advice(a) : text_from(SIGNS[sign].advice));
 }
 
@@ -461,7 +461,7 @@ static void unrepaired_warning_repeat(const ShareRow *row, SharesVerdict *v)
 {
         char from[ISO8601_BYTES], until[ISO8601_BYTES];
         v->warnings |= 1 << row->sign;
-        buffer_putf(&v->warning, "%sfrom %s to %s, %lld %s, and no audit has seen them repaired",
+        buffer_putf(&v->warning, "%sfrom %s to %s, %lld %s, and no later audit has found them repaired",
                     v->warning.len > 0 ? ". Also, " : "", wall_format(row->raised_from, from).data,
                     wall_format(row->raised_until, until).data, (long long)row->raised_count, SIGNS[row->sign].finding);
 }

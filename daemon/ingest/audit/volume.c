@@ -34,7 +34,8 @@ static Text decline_text(const Config *config, TallyList days, int64_t today, Ar
                         least = MIN_OF(least, usual[i]);
                 if (least >= WEEK_RECORDS && most * 2 < least)
                         return arena_textf(arena,
-                                           "%lld records arrived in the last full week, against at least %lld before",
+                                           "%lld records arrived in the last full week, compared with at least %lld "
+                                           "in earlier weeks",
                                            (long long)usual[0], (long long)least);
         }
         return TEXT_NONE;

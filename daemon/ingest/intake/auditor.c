@@ -316,7 +316,7 @@ static void on_batch_checked(void *userdata)
         Auditor *x = userdata;
         Committer *committer = x->feed->committer;
         if (x->audit.repairs && !committer_can_write(committer) && !x->error.data)
-                x->error = TEXT("the database cannot be written to");
+                x->error = TEXT("the database is not writable");
         if (pass_end_if_interrupted(x))
                 return;
         if (x->batch.count == 0) {

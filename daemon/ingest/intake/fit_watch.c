@@ -82,7 +82,7 @@ static Text misfits_words(const Source *source, const MisfitList *list, bool as_
                 const Misfit *m = list->items[i];
                 buffer_putf(&b, "%s%s", as_list ? "\n- " : i > 0 ? "; " : "", m->words);
                 if (m->what == FIELD_CUSTOMER && !m->is_over && source->anonymous == ANONYMOUS_COUNT)
-                        buffer_putf(&b, " (flagged responses without a customer%s are only counted)",
+                        buffer_putf(&b, " (flagged responses without a customer ID%s are only counted)",
                                     source->replaces_empty_customer ? " or contact details" : "");
         }
         const char *separator = as_list ? "\nAvailable keys: " : "; available keys: ";

@@ -16,8 +16,8 @@ static void letter_failed(Feed *f, int64_t row, int error)
 {
         if (error == -EMSGSIZE || error == -EBADMSG) {
                 notice_log(NOTICE_DEAD_LETTER_KEPT, about_topic(f->config->kafka.dead_letters),
-                           "number %lld is %s for topic \"" TEXT_F "\"", (long long)row,
-                           error == -EMSGSIZE ? "too large" : "not fit", TEXT_ARG(f->config->kafka.dead_letters));
+                           "dead letter %lld is %s for topic \"" TEXT_F "\"", (long long)row,
+                           error == -EMSGSIZE ? "too large" : "not valid", TEXT_ARG(f->config->kafka.dead_letters));
                 letter_decide(f, row, DEAD_LETTER_KEPT);
                 return;
         }

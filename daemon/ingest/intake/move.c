@@ -124,7 +124,7 @@ static void move_log(const TopicMove *m)
                         notice_log(NOTICE_PARTITION_PLACED, about_record(topic, i, offset),
                                    "\"" TEXT_F "\" partition %d resumes at offset %lld of the new cluster, %s",
                                    TEXT_ARG(topic), i, (long long)offset,
-                                   p->is_verified ? "as before" : "chosen by time");
+                                   p->is_verified ? "the same position as before" : "chosen by timestamp");
         }
 }
 
@@ -338,8 +338,9 @@ const char *missing_offsets_text(const Feed *f, Arena *arena)
         };
         Buffer text = buffer_in(arena);
         Text topic = TEXT_NONE;
-        buffer_put_literal(&text, "records without an id could repeat on the new cluster, so run closedloopctl "
-                                  "partition TOPIC PARTITION --from beginning|end|OFFSET for each of these");
+        buffer_put_literal(&text, "records without an ID could be processed twice on the new cluster. Run "
+                                  "closedloopctl partition TOPIC PARTITION --from beginning|end|OFFSET for each of "
+                                  "these partitions");
         for (const Bookmark *b = f->bookmarks; b < f->bookmarks + f->bookmark_count; b++) {
                 if (!awaits_offset(f, b))
                         continue;

@@ -61,7 +61,7 @@ static int fetch_set_error_from_response(SchemaFetch *f, const JsonValue *body)
                             f->registry->oauth ? "oauth, its scope and its permissions"
                                                : "user, its password and its permissions");
         else if (f->status < 400 || f->status == 404)
-                buffer_put_literal(&b, ", not a registry's response; check kafka.schema_registry.url");
+                buffer_put_literal(&b, ", which is not a Schema Registry response; check kafka.schema_registry.url");
         return fetch_set_error(f, -EIO, buffer_text(&b));
 }
 
@@ -116,7 +116,9 @@ static int reference_mark_visited(SchemaFetch *f, Text url)
                 return 0;
         if (f->visited_count == REFERENCES_MAX || f->bundle.buffer->len > BUNDLE_BYTES_MAX)
                 return fetch_set_error(f, -ENOENT,
-                                       arena_textf(f->arena, "more than %d references, or more than %d MiB of them",
+                                       arena_textf(f->arena,
+                                                   "the schema has more than %d references, or they "
+                                                   "exceed %d MiB",
                                                    REFERENCES_MAX, BUNDLE_BYTES_MAX >> 20));
         f->visited[f->visited_count++] = url;
         return 1;
@@ -204,7 +206,7 @@ static int protobuf_descriptor_fetch(SchemaFetch *f, Text url, const JsonValue *
         if (f->status == 500 && has_imports && error_code_status(code) != 500)
                 return fetch_set_error(
                         f, -ENOENT,
-                        TEXT("the registry fails on format=serialized for a schema with imports; set the "
+                        TEXT("the registry cannot return a schema with imports in format=serialized; set the "
                              "source's schema_file"));
         return r;
 }
@@ -241,7 +243,7 @@ static int forbidden_status_classify(SchemaFetch *f, Text subject)
                 if (text_equal(json_text(item.value), subject))
                         return fetch_set_error(
                                 f, -ENOENT,
-                                TEXT("HTTP 403; the id does not exist, or the login may not read its subject"));
+                                TEXT("HTTP 403: the ID does not exist, or the user may not read its subject"));
         f->is_forbidden = true;
         return -EIO;
 }
@@ -277,7 +279,8 @@ static int artifact_fetch(SchemaFetch *f, Text url, const JsonValue **ret)
         if (f->status == 403 || f->status == 404)
                 return fetch_set_error(f, -EIO,
                                        arena_textf(f->arena,
-                                                   "HTTP %d for " TEXT_F "; Apicurio's ids need access to its own API",
+                                                   "HTTP %d for " TEXT_F "; Apicurio IDs require access to "
+                                                   "Apicurio's own API",
                                                    f->status, TEXT_ARG(url)));
         return r;
 }
@@ -351,7 +354,8 @@ static int apicurio_fetch(SchemaFetch *f, Text api, Text key)
                 return confluent_bundle_build(f, compatible, other);
         if (!json)
                 return fetch_set_error(f, -ENOENT,
-                                       TEXT("Apicurio has it only as .proto text; set the source's schema_file"));
+                                       TEXT("Apicurio has the schema only as .proto text; set the source's "
+                                            "schema_file"));
         f->is_ambiguous = other_content.data != NULL;
         bundle_begin(f, artifact_is_avro(json) ? TEXT("AVRO") : TEXT("JSON"));
         return artifact_is_avro(json) ? bundle_add_artifact(f, api, url, content) : 0;

@@ -97,7 +97,7 @@ static void committed_done(void *userdata)
         Reread *reread = f->reread;
         if (reread->error == 0 && committer_is_failing(f->committer) && !reread->look) {
                 reread->error = -EAGAIN;
-                reread->words = TEXT("the database cannot be written to now: what was found is stored when it can");
+                reread->words = TEXT("the database is not writable; the results will be stored once it recovers");
         }
         const AgainCounts *n = &reread->became;
         const bool is_futile = reread->read == 0 || /* Kafka may no longer have what was asked for */
@@ -164,9 +164,9 @@ static const char *look_start(Feed *f, Reread *reread)
                 return "there is no such source";
         size_t count = ranges_find(f, source, reread, &ranges);
         if (count == 0)
-                return "nothing of it has been read yet";
+                return "nothing has been read from this source yet";
         if (lookback_new(f->event, f->config, source->topic, ranges, count, reread->since, on_ready, f, &f->back) < 0)
-                return "the Kafka client refuses its settings";
+                return "the Kafka client rejected its settings";
         f->reread = reread;
         f->reread_recheck = (SchemaRecheck){ clock_wall() };
         f->reread_classifier = classifier_new(NULL);
@@ -180,7 +180,7 @@ void reread_begin(Feed *f, int error)
         if (error == 0 && !f->is_continued)
                 return; /* with the next census */
         f->reread_waits = false;
-        const char *why = error < 0 ? "the database does not say how far it has been read" : look_start(f, f->reread);
+        const char *why = error < 0 ? "could not read the stored offsets from the database" : look_start(f, f->reread);
         if (!why)
                 return;
         f->reread->error = -EAGAIN;
@@ -191,7 +191,7 @@ void reread_begin(Feed *f, int error)
 const char *feed_reread(Feed *f, Reread *reread)
 {
         if (f->reread)
-                return "another replay or search is running: try again when that is done";
+                return "another replay or search is running; try again when it has finished";
         if (!f->is_shared || !config_source(f->config, reread->source))
                 return look_start(f, reread);
         f->reread = reread;

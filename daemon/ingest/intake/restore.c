@@ -82,15 +82,15 @@ static int evidence_shows_unrecorded_restore(Store *store, EventStamp seen)
 Text restore_text(const Config *config, const Discontinuity *restore, Arena *arena)
 {
         char since[ISO8601_BYTES];
-        const Text what = wall_is_set(restore->since) ? arena_join(arena, TEXT(" to its state of about "),
+        const Text what = wall_is_set(restore->since) ? arena_join(arena, TEXT(" to its state at about "),
                                                                    wall_format(restore->since, since))
-                                                      : TEXT(", or replaced by an empty one");
+                                                      : TEXT(" or replaced by an empty one");
         return arena_join(arena, TEXT("the database was restored"), what,
-                          TEXT(". Later alerts may repeat, under other case numbers; later actions must be repeated, "
-                               "and cases that staff entered since must be entered again. "),
+                          TEXT(". Alerts sent since then may be repeated under different case numbers. Any later "
+                               "actions and manually opened cases must be entered again. "),
                           restore->has_erasures
-                                  ? TEXT("The erasures and unsubscriptions that this machine knew of were kept")
-                                  : TEXT("Later erasures and unsubscriptions may be lost, and must be repeated"),
+                                  ? TEXT("The erasures and unsubscriptions known to this machine were kept")
+                                  : TEXT("Later erasures and unsubscriptions may have been lost and must be repeated"),
                           sync_restore_advice(config, arena));
 }
 

@@ -45,7 +45,7 @@ static void partition_report_schema_error(const SchemaLookup *l, const Bookmark 
                 Text rest = text_from(strrchr(l->url.data, '/') + 1), id;
                 (void)text_split(&rest, '?', &id);
                 error = arena_textf(arena,
-                                    "%s. If schema id " TEXT_F
+                                    "%s. If schema ID " TEXT_F
                                     " does not exist, skip the record with closedloopctl partition " TEXT_F
                                     " %d --from %lld",
                                     error, TEXT_ARG(id), TEXT_ARG(b->at.topic), b->at.partition,
@@ -87,7 +87,8 @@ static void lookup_finish_or_schedule_retry(void *userdata)
                 feed_keep(l->feed, stored_schema_key(l->url, results), l->result.bundle);
         if (l->result.is_ambiguous)
                 notice_log(NOTICE_SCHEMA_ID_AMBIGUOUS, ABOUT_NOTHING,
-                           "reading it as a global id; set kafka.schema_registry.apicurio_ids to what the producers "
+                           "reading it as a global ID; set kafka.schema_registry.apicurio_ids to the kind that the "
+                           "producers "
                            "write");
         if (partitions_resume_and_check_waiting(l, error))
                 l->retry_at = mono_add(clock_mono(), RETRY_DELAY);

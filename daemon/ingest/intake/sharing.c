@@ -24,7 +24,7 @@ void on_given(void *userdata)
 {
         Feed *f = userdata;
         PartitionShare share = intake_share(f->intake);
-        notice_log(NOTICE_PARTITIONS_GIVEN, ABOUT_NOTHING, "this instance reads %lld of %lld", (long long)share.own,
+        notice_log(NOTICE_PARTITIONS_GIVEN, ABOUT_NOTHING, "this instance reads %lld of %lld partitions", (long long)share.own,
                    (long long)share.all);
         feed_forget(f);
 }
@@ -140,7 +140,7 @@ static void unread_follow(Feed *f, int64_t unread)
                 return;
         f->unread = unread;
         intake_rebalance(f->intake);
-        notice_log(NOTICE_PARTITIONS_UNREAD, ABOUT_NOTHING, "%lld of them", (long long)unread);
+        notice_log(NOTICE_PARTITIONS_UNREAD, ABOUT_NOTHING, "%lld unassigned", (long long)unread);
 }
 
 static void census_done(void *userdata)

@@ -104,6 +104,6 @@ void deaths_tick(Feed *f)
                 return;
         deaths->told_at = now;
         Text since = wall_format(deaths->first_at, time);
-        notice_log(NOTICE_DIES_OFTEN, ABOUT_NOTHING, "%lld times since " TEXT_F, (long long)deaths->count,
+        notice_log(NOTICE_DIES_OFTEN, ABOUT_NOTHING, "%lld crashes since " TEXT_F, (long long)deaths->count,
                    TEXT_ARG(since));
 }

@@ -98,9 +98,10 @@ static Text url_with_parameter(Text url, Text name, Text value, Arena *arena)
 static Text next_link_resolve(const PollRequest *request, Text link, Arena *arena, Text *ret_url)
 {
         *ret_url = url_resolve_same_origin(request->url, link, arena);
-        return ret_url->data ? TEXT_NONE
-                             : arena_textf(arena, "the link to the next page was not followed: it is not on " TEXT_F,
-                                           TEXT_ARG(url_origin(request->first_url)));
+        return ret_url->data
+                       ? TEXT_NONE
+                       : arena_textf(arena, "the link to the next page was not followed because it is not on " TEXT_F,
+                                     TEXT_ARG(url_origin(request->first_url)));
 }
 
 static Text next_url_from_value(const PollRequest *request, const JsonValue *next, Arena *arena, Text *ret_url)
@@ -109,7 +110,7 @@ static Text next_url_from_value(const PollRequest *request, const JsonValue *nex
         char digits[INTEGER_BYTES];
         const Text value = json_type(next) == JSON_INTEGER ? integer_text(next, digits) : json_text(next);
         if (value.len == 0 || value.len > NEXT_BYTES_MAX)
-                return arena_textf(arena, "the value at poll.next is not a text of at most %d bytes", NEXT_BYTES_MAX);
+                return arena_textf(arena, "the value at poll.next is not a string of at most %d bytes", NEXT_BYTES_MAX);
         if (poll->next_parameter.data) {
                 *ret_url = url_with_parameter(request->first_url, poll->next_parameter, value, arena);
                 return TEXT_NONE;
@@ -139,8 +140,8 @@ static Text next_url_find(const PollRequest *request, const JsonValue *root, Tex
         if (!announced.data)
                 return TEXT_NONE;
         return arena_textf(arena,
-                           "\"" TEXT_F "\" announces another page, but poll.next does not lead to it; if there is "
-                           "none, set poll.more = \"none\"",
+                           "\"" TEXT_F "\" indicates another page, but poll.next does not point to one; if there "
+                           "are no further pages, set poll.more = \"none\"",
                            TEXT_ARG(platform_text_sanitise(poll, announced, arena)));
 }
 
@@ -197,7 +198,7 @@ static Text missing_items_message(const SourcePoll *poll, const JsonValue *root,
 {
         const Text error = page_error_message(poll, root, arena);
         if (error.data)
-                return arena_join(arena, TEXT("the page has no items, and says: "), error);
+                return arena_join(arena, TEXT("the page has no items and says: "), error);
         const Text near = poll->items->count > 0 ? path_near(poll->items, root, NULL, arena) : TEXT("");
         return arena_textf(arena, "the page has no array at poll.items \"" TEXT_F "\"%s" TEXT_F,
                            TEXT_ARG(poll->items->text), near.len > 0 ? "; it has " : "",

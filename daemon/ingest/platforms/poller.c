@@ -258,10 +258,10 @@ static Text endless_paging_check(SourcePoller *p)
         pass->barren_pages =
                 p->item_count > 0 && hash_add_if_new(&pass->contents, contents) ? 0 : pass->barren_pages + 1;
         if (!hash_add_if_new(&pass->urls, text_hash(p->page.next_url)))
-                return TEXT("the pages do not end: poll.next leads to an earlier page; check poll.more");
+                return TEXT("pagination does not end: poll.next points to an earlier page; check poll.more");
         if (pass->barren_pages >= (p->page.has_more ? VOUCHED_PAGES_MAX : BARREN_PAGES_MAX))
                 return arena_textf(p->page_arena,
-                                   "the pages do not end: %d in a row had no further item; check poll.more",
+                                   "pagination does not end: %d pages in a row had no new items; check poll.more",
                                    pass->barren_pages);
         if (pass->pages == PAGES_MAX)
                 return arena_textf(p->page_arena, "more than %d pages; request larger pages, or set a later start",
@@ -278,7 +278,7 @@ static void next_page_request_or_pass_end(SourcePoller *p)
         p->pass.pages++;
         Text error = is_last ? page->paging_error : endless_paging_check(p);
         if (is_last && !error.data && p->pass.oversized > 0)
-                error = arena_textf(p->page_arena, "items larger than the max.message.bytes of topic \"%s\": %lld",
+                error = arena_textf(p->page_arena, "items that exceed max.message.bytes of topic \"%s\": %lld",
                                     p->source->topic.data, (long long)p->pass.oversized);
         if (error.data && !is_last && p->pass.has_extended_link) {
                 pass_restart_with_exact_links(p);
@@ -490,7 +490,7 @@ static void recheck_request_next_page(SourcePoller *p)
 {
         if (p->recheck_requests == 0) {
                 recheck_end(p,
-                            arena_textf(p->row_arena, "the day's %lld requests are used up",
+                            arena_textf(p->row_arena, "the daily limit of %lld requests has been reached",
                                         (long long)poll_recheck_daily_request_limit(p->source->poll)),
                             true);
                 return;

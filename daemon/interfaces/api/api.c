@@ -97,12 +97,12 @@ static bool pair_read(Request *q, Text key, Text value)
         if (!p && text_is(key, "state") && (p = api_parameter(q, value)) && parameter_is_flag(p))
                 return arguments_set(q, p, value); /* deliveries?state=failed */
         if (!api_parameter(q, key))
-                return request_fail(q, ERROR_USAGE, "there is no parameter \"" TEXT_F "\" here", TEXT_ARG(key));
+                return request_fail(q, ERROR_USAGE, "unknown parameter \"" TEXT_F "\" for this endpoint", TEXT_ARG(key));
         if (parameter_is_flag(p) && !text_is(value, "true"))
                 return text_is(value, "false") ||
-                       request_fail(q, ERROR_USAGE, TEXT_F " is true or false", TEXT_ARG(key));
+                       request_fail(q, ERROR_USAGE, TEXT_F " must be true or false", TEXT_ARG(key));
         return value.data ? arguments_set(q, p, value)
-                          : request_fail(q, ERROR_USAGE, TEXT_F " is a text in UTF-8", TEXT_ARG(key));
+                          : request_fail(q, ERROR_USAGE, TEXT_F " must be UTF-8 text", TEXT_ARG(key));
 }
 
 bool api_is_in_path(const Parameter *p)
@@ -121,7 +121,7 @@ void api_query_read(Request *q, const Command *command, int64_t number, Text que
                 if (!pair_read(q, key, value))
                         return;
         if (limit && *limit > API_ROWS_MAX)
-                (void)request_fail(q, ERROR_USAGE, "limit is at most %d", API_ROWS_MAX);
+                (void)request_fail(q, ERROR_USAGE, "limit must be at most %d", API_ROWS_MAX);
 }
 
 /* -1: no case is like that. */
@@ -190,9 +190,9 @@ static void endpoint_run(ApiVisit *v, const Principal *principal)
                 command_run(principal, &v->q);
         } else if (route_find(r->path, !r->is_post, &number)) {
                 header_add(v, "Allow", r->is_post ? "GET, HEAD" : "POST");
-                refuse(v, 405, r->is_post ? "only GET and HEAD" : "only POST");
+                refuse(v, 405, r->is_post ? "only GET and HEAD are allowed" : "only POST is allowed");
         } else {
-                refuse(v, 404, "there is nothing at this address; /v1/openapi.json says what there is");
+                refuse(v, 404, "no such endpoint; see /v1/openapi.json");
         }
 }
 
@@ -216,14 +216,14 @@ void api_answer(void *userdata, WebRequest *r)
         Span wait = token ? api_token_take(token, clock_mono()) : (Span){ 0 };
         if (!token) {
                 header_add(v, "WWW-Authenticate", "Bearer realm=\"closedloopd\"");
-                refuse(v, 401, "a token is needed: Authorization: Bearer TOKEN");
+                refuse(v, 401, "a token is required: send Authorization: Bearer TOKEN");
         } else if (principal.kind == PRINCIPAL_NOBODY) {
                 header_add(v, "WWW-Authenticate", "Bearer realm=\"closedloopd\", error=\"invalid_token\"");
                 refuse(v, 401, "this token belongs to a person who is not currently in people.csv");
         } else if (wait.us > 0) {
                 header_add(v, "Retry-After",
                            arena_textf(r->arena, "%lld", (long long)wait.us / SPAN_SECOND.us + 1).data);
-                refuse(v, 429, "more than 20 requests a second");
+                refuse(v, 429, "rate limit exceeded: more than 20 requests per second");
         } else {
                 endpoint_run(v, &principal);
         }

@@ -19,12 +19,12 @@ static const struct {
         { "401", "the token is missing or unknown" },
         { "403", "the token's scope is insufficient" },
         { "404", "it does not exist, or the token may not see it" },
-        { "409", "not possible in the current state, which case contains", true, true },
-        { "412", "the case has changed, or has another ID", true, true },
+        { "409", "not possible in the current state, which is returned in case", true, true },
+        { "412", "the case has changed or has a different ID", true, true },
         { "413", "the body is larger than 64 KiB", true },
         { "415", "the body is not application/json", true },
         { "422", "a field or parameter is invalid; detail says which" },
-        { "429", "more than 20 requests a second; see Retry-After" },
+        { "429", "more than 20 requests per second; see Retry-After" },
         { "503", "the database is unavailable; see Retry-After" },
 };
 

@@ -68,7 +68,7 @@ void slack_pressed(void *userdata, WebRequest *r)
         const JsonValue *payload = NULL;
         Text form = r->is_post ? web_field(r, "payload") : TEXT_NONE;
         if (!form.data || !is_of_slack(*backend->config, r)) {
-                web_answer(r, 401, WEB_PLAIN, TEXT("this is for Slack, with its signature\n"), NULL);
+                web_answer(r, 401, WEB_PLAIN, TEXT("this endpoint accepts only signed requests from Slack\n"), NULL);
                 return;
         }
         if (json_read_in(r->arena, form, &payload) != JSON_FAULT_NONE)

@@ -26,7 +26,7 @@ static void confirmation_enqueue(Request *q, Session *session, WallTime now)
         const MessageReply *r = &p->reply;
         if (outbox_reply(session, message_reply_receipt_case(r), r->person->id, p->route, r->key, text_from(r->said),
                          now) < 0)
-                (void)request_fail(q, ERROR_IO, "the database could not be written to");
+                (void)request_fail(q, ERROR_IO, "could not write to the database");
 }
 
 /* Returns whether the user needs a separate confirmation message. Slack shows no response to a press, so one is sent

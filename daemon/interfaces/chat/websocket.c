@@ -276,7 +276,7 @@ static int on_ping_timer(sd_event_source *source, uint64_t usec UNUSED, void *us
 {
         WebSocket *ws = userdata;
         if (ws->unanswered_pings++ == UNANSWERED_PINGS_MAX) {
-                ws->handler.on_close(ws->handler.userdata, ws, "the WebSocket server does not answer pings");
+                ws->handler.on_close(ws->handler.userdata, ws, "the WebSocket server does not respond to pings");
                 return 0;
         }
         frame_queue(ws, WSLAY_PING, TEXT("ping"));

@@ -147,7 +147,7 @@ void command_account(Request *q, const AccountArgs *a, Session *session, WallTim
         AccountDetails details;
         int r = account_details(session_store(session), &query, q->arena, &details);
         if (r == -ENOENT) { /* The error does not reveal whether the account exists for other users. */
-                (void)request_fail(q, ERROR_NOT_FOUND, "found no case of an account with this name");
+                (void)request_fail(q, ERROR_NOT_FOUND, "no case belongs to an account with this name");
                 return;
         }
         json_open(&q->json, '{');

@@ -24,7 +24,7 @@ static bool argument_set_from_json(Request *q, Text key, const JsonValue *value)
                 return request_fail(q, ERROR_USAGE, "%s has no field \"" TEXT_F "\"", q->command->name, TEXT_ARG(key));
         if (parameter_is_flag(p)) {
                 if (json_type(value) != JSON_BOOL)
-                        return request_fail(q, ERROR_USAGE, TEXT_F " is true or false", TEXT_ARG(key));
+                        return request_fail(q, ERROR_USAGE, TEXT_F " must be true or false", TEXT_ARG(key));
                 return !json_is_true(value) || arguments_set(q, p, TEXT(""));
         }
         if (json_integer(value, &integer))
@@ -37,7 +37,7 @@ static bool argument_set_from_json(Request *q, Text key, const JsonValue *value)
         else if (b.len > 0)
                 text = buffer_text(&b);
         if (!text.data || memchr(text.data, '\0', text.len))
-                return request_fail(q, ERROR_USAGE, TEXT_F " is a text", TEXT_ARG(key));
+                return request_fail(q, ERROR_USAGE, TEXT_F " must be a string", TEXT_ARG(key));
         return arguments_set(q, p, text);
 }
 
@@ -49,20 +49,20 @@ static bool action_read(Request *q, int64_t number, const JsonValue *body)
         int64_t named_number = 1; /* A placeholder if the case is given by ID; the engine then looks up the number. */
         const bool is_named = has_id || (json_integer(named, &named_number) && named_number > 0);
         if (number == 0 && !is_named)
-                return request_fail(q, ERROR_USAGE, "case is required: its number or ID");
+                return request_fail(q, ERROR_USAGE, "case is required: give its number or ID");
         if (json_type(body) != JSON_OBJECT)
                 return request_fail(q, ERROR_USAGE,
-                                    "an action is an object, such as {\"act\": \"contact\", \"by\": \"ana\"}");
+                                    "an action must be an object, such as {\"act\": \"contact\", \"by\": \"ana\"}");
         if (!command || !command->is_action) {
                 Buffer names = buffer_in(q->arena);
                 EACH_ACTION (c)
                         buffer_putf(&names, "%s%s", c->id > 0 ? ", " : "", c->name);
-                return request_fail(q, ERROR_USAGE, "act is one of %s", buffer_text(&names).data);
+                return request_fail(q, ERROR_USAGE, "act must be one of %s", buffer_text(&names).data);
         }
         ((ActionArgs *)arguments_begin(q, command))->number = number > 0 ? number : named_number;
         const bool body_has_other_number = named && !has_id && (!is_named || named_number != number);
         if (number > 0 && body_has_other_number)
-                return request_fail(q, ERROR_USAGE, "case is not the one of the address");
+                return request_fail(q, ERROR_USAGE, "the case in the body does not match the case in the URL");
         for (JsonWalk field = json_walk(body); json_next(&field);)
                 if (!text_is(field.key, "case") && !text_is(field.key, "act") && json_type(field.value) != JSON_NULL &&
                     !argument_set_from_json(q, field.key, field.value))
@@ -77,7 +77,8 @@ void action_json_read(Request *q, int64_t number, Text json)
         /* Every action needs the same permission, so `note` can stand in for an action that cannot be parsed. */
         ((ActionArgs *)arguments_begin(q, command_get(COMMAND_NOTE)))->number = number;
         if (fault != JSON_FAULT_NONE)
-                (void)request_fail(q, ERROR_MALFORMED, "%s%s", number > 0 ? "the body: " : "", json_fault_text(fault));
+                (void)request_fail(q, ERROR_MALFORMED, "%s%s", number > 0 ? "invalid body: " : "",
+                                   json_fault_text(fault));
         else
                 (void)action_read(q, number, body);
 }
@@ -87,7 +88,7 @@ void arguments_json_read(Request *q, Text json)
         const JsonValue *body;
         const JsonFault fault = json_read(q->arena, json.len > 0 ? json : TEXT("{}"), BODY_LIMITS, &body);
         if (fault != JSON_FAULT_NONE)
-                (void)request_fail(q, ERROR_MALFORMED, "the body: %s", json_fault_text(fault));
+                (void)request_fail(q, ERROR_MALFORMED, "invalid body: %s", json_fault_text(fault));
         else if (json_type(body) != JSON_OBJECT)
                 (void)request_fail(q, ERROR_USAGE, "the body must be a JSON object");
         else

@@ -118,8 +118,9 @@ static bool take_time(Request *q, const char *option, Text at, bool is_ahead, Wa
                 }
                 q->warning = TEXT_NONE;
                 (void)request_fail(q, ERROR_USAGE, "--%s \"" TEXT_F "\" %s", option, TEXT_ARG(at),
-                                   t.is_day ? "needs a time of day, as in \"Fri 15:10\""
-                                            : "needs a time zone: name a person in people.csv with --by, or write it "
+                                   t.is_day ? "needs a time of day, such as \"Fri 15:10\""
+                                            : "needs a time zone: use --by with a person in people.csv, or write "
+                                              "the time "
                                               "as 2026-11-20T15:10:00+01:00");
         }
         q->act.invalid = "due";
@@ -181,7 +182,7 @@ bool command_action(Request *q, const ActionArgs *a)
         if (a->from_owner.data || a->territory.data || a->plan)
                 return request_misused(q, TEXT("--from-owner, --territory and --plan cannot be combined with a case number"));
         if (is_assign && !a->to.data)
-                return request_misused(q, TEXT("--to is required: the new owner"));
+                return request_misused(q, TEXT("--to is required: name the new owner"));
         if (q->command->id == COMMAND_CORRECT && !a->name.data && !a->phone.data && !a->email.data)
                 return request_misused(q, TEXT("--phone, --email or --name is required"));
         if (q->command->id == COMMAND_AMEND && !a->outcome.data && !a->cause.data && !a->amount.data && !a->note.data)

@@ -12,15 +12,15 @@ static const char *denial_message(Operation operation)
 {
         if (operation == OPERATION_ACT || operation == OPERATION_SETTLE || operation == OPERATION_AMEND ||
             operation == OPERATION_OPEN_CASE)
-                return "this token may only read";
+                return "this token is read-only";
         if (operation == OPERATION_READ_REPORTS)
-                return "statistics need a token that sees all cases";
+                return "statistics require a token with access to all cases";
         if (operation == OPERATION_READ_IMPROVEMENTS)
-                return "improvements need a token without a territory";
+                return "improvements require a token that is not limited to a territory";
         if (operation == OPERATION_EDIT_IMPROVEMENTS)
-                return "this needs a token that may act and has no territory";
+                return "this requires a token that may record actions and is not limited to a territory";
         if (operation == OPERATION_READ_CASES)
-                return "this token sees the deliveries of one case: /v1/cases/NUMBER/deliveries";
+                return "this token can list deliveries only per case; use /v1/cases/NUMBER/deliveries";
         return "permission denied";
 }
 
@@ -61,8 +61,8 @@ static bool actor_default_and_authorize(Request *q, const Roster *roster)
                        request_fail(q, ERROR_FORBIDDEN, "permission denied");
         if (!principal_may_act_as(&q->principal, text_trim(*actor).len > 0 ? text_trim(*actor) : TEXT("administrator")))
                 return q->principal.person.data
-                               ? request_fail(q, ERROR_FORBIDDEN, "this token acts for another person")
-                               : request_fail(q, ERROR_USAGE, "--by is required: who did it, as an id from people.csv");
+                               ? request_fail(q, ERROR_FORBIDDEN, "this token belongs to another person")
+                               : request_fail(q, ERROR_USAGE, "--by is required: give the person's ID from people.csv");
         /* The engine refuses an unknown person too, but the API reports it as an invalid request. */
         if (q->interface != INTERFACE_API || !actor->data)
                 return true;
@@ -70,7 +70,7 @@ static bool actor_default_and_authorize(Request *q, const Roster *roster)
                 return true;
         if (request_fail_joiner(q, ERROR_USAGE, roster, *actor, clock_wall()))
                 return false;
-        return request_fail(q, ERROR_USAGE, "--by: nobody in people.csv has this id");
+        return request_fail(q, ERROR_USAGE, "--by: nobody in people.csv has this ID");
 }
 
 /* Replaces the principal with the person given by --for. Only a principal with full access may use --for, so this
@@ -81,7 +81,7 @@ static bool principal_impersonate_if_asked(Request *q, Session *session, WallTim
         if (!id || !id->data)
                 return true;
         if (access_decide(&q->principal, q->command->operation, NULL) != ACCESS_FULL)
-                return request_fail(q, ERROR_FORBIDDEN, "--for needs full access");
+                return request_fail(q, ERROR_FORBIDDEN, "--for requires full access");
         if (request_fail_joiner(q, ERROR_NOT_FOUND, &session_config(session)->roster, *id, now))
                 return false;
         q->principal = principal_at_work(session, *id, now);

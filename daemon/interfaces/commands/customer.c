@@ -480,8 +480,8 @@ static void wish_run(void *userdata, Session *session, WallTime now)
 {
         Inquiry *n = userdata;
         if (erasure_request(session, n->ids, now, n->q->arena, &n->letters) < 0)
-                request_fail(n->q, ERROR_TEMPORARY, "%s: the database could not be written to: %s",
-                             store_doubt(session_store(session)) ? "give the command again" : "nothing was erased",
+                request_fail(n->q, ERROR_TEMPORARY, "%s: could not write to the database: %s",
+                             store_doubt(session_store(session)) ? "run the command again" : "nothing was erased",
                              store_error(session_store(session)));
         else
                 n->state = FORGET_IN_TABLES;

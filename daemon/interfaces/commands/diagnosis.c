@@ -80,7 +80,7 @@ static void contacted_or_closed_explain(const Diagnoser *x, const Case *c)
         }
         if (case_is_forgotten(c)) {
                 diagnosis_reason_set(x, "erased",
-                                     "the case was closed without a contact, and the customer's data is erased");
+                                     "the case was closed without contact, and the customer's data has been erased");
                 return;
         }
         if (is_cooldown)
@@ -91,15 +91,15 @@ static void contacted_or_closed_explain(const Diagnoser *x, const Case *c)
                 diagnosis_reason_set(x, "withdrawn",
                                      "the customer changed the response, and it no longer needs a call");
         else
-                diagnosis_reason_set(x, "closed", "the case was closed without a contact %s, as " TEXT_F,
+                diagnosis_reason_set(x, "closed", "the case was closed %s without contact, as " TEXT_F,
                                      time_format(x, c->closed_at), TEXT_ARG(c->outcome));
-        diagnosis_advice_set(x, "To have them called anyway:", "reopen %lld --note WHY", (long long)c->number);
+        diagnosis_advice_set(x, "To have the customer called anyway:", "reopen %lld --note WHY", (long long)c->number);
 }
 
 static void non_live_mode_explain(const Diagnoser *x, const Case *c)
 {
         if (c->mode == MODE_UNIT) {
-                diagnosis_reason_set(x, "unit", "the case is about a unit's scores, and has no customer to call");
+                diagnosis_reason_set(x, "unit", "the case is about a unit's scores and has no customer to call");
                 return;
         }
         if (c->mode == MODE_TOO_OLD)
@@ -131,19 +131,21 @@ static void undelivered_alert_explain(const Diagnoser *x, const Case *c, const D
                                      carrier->channel.data, detail);
                 diagnosis_advice_set(x, "Fix the channel or the address, then:", "retry %lld", (long long)carrier->row);
         } else if (carrier->attempts > 0) {
-                diagnosis_reason_set(x, "retrying", "the alert to %s is failing on channel %s, and is retried %s: %s",
+                diagnosis_reason_set(x, "retrying",
+                                     "the alert to %s is failing on channel %s and will be retried "
+                                     "%s: %s",
                                      to, carrier->channel.data, time_format(x, carrier->next_at), detail);
-                diagnosis_advice_set(x, "Fix the channel, and test it:", "notify test %s %s",
+                diagnosis_advice_set(x, "Fix the channel, then test it:", "notify test %s %s",
                                      shell_quote(x, carrier->channel), shell_quote(x, alert->recipient));
         } else if (wall_before(x->now, carrier->next_at)) {
-                diagnosis_reason_set(x, "held", "the alert to %s waits until %s, because of %s", to,
+                diagnosis_reason_set(x, "held", "the alert to %s is held until %s because of %s", to,
                                      time_format(x, carrier->next_at),
                                      alert->list > 0 ? "grouping or a rate limit (quiet)"
-                                                     : "working hours or the channel's pace");
+                                                     : "working hours or the channel's rate limit");
                 diagnosis_advice_set(x, "To see its state:", "deliveries --case %lld", (long long)c->number);
         } else {
                 diagnosis_reason_set(x, "queued", "the alert to %s is queued on channel %s", to, carrier->channel.data);
-                diagnosis_advice_set(x, "If it stays there, look for a failing channel:", "status");
+                diagnosis_advice_set(x, "If it stays queued, check for a failing channel:", "status");
         }
 }
 
@@ -179,11 +181,11 @@ static int unalerted_explain(const Diagnoser *x, const CaseOutlook *o)
                 diagnosis_reason_set(x, "silenced", "the alert is held by silence %lld of %s until %s: %s",
                                      (long long)o->silence->number, o->silence->author.data,
                                      time_format(x, o->silence->until), free_text(x, o->silence->reason));
-                diagnosis_advice_set(x, "To release all that it holds:", "silence end %lld --by %s",
+                diagnosis_advice_set(x, "To end the silence and release its notifications:", "silence end %lld --by %s",
                                      (long long)o->silence->number, shell_quote(x, o->silence->author));
         } else if (o->said.count > 0) {
                 diagnosis_reason_set(x, "scheduled",
-                                     "the first notification, to %s, waits until %s, because of working hours, the "
+                                     "the first notification, to %s, is held until %s because of working hours, the "
                                      "policy or quiet.budget",
                                      o->said.items->recipient.data, time_format(x, o->said.items->due_at));
                 diagnosis_advice_set(x, "To see the schedule:", "when %lld", (long long)c->number);
@@ -226,7 +228,7 @@ static void alerted_explain(const Diagnoser *x, const CaseOutlook *o)
         const Text advice =
                 arena_textf(x->arena, "The deadline %s %s%s. To have somebody else call:",
                             wall_before(c->window_ends_at, x->now) ? "was" : "is", time_format(x, c->window_ends_at),
-                            progress.is_deadline_met ? ", and the appointment has met it" : "");
+                            progress.is_deadline_met ? ", and the appointment met it" : "");
         diagnosis_advice_set(x, advice.data, "assign %lld --to PERSON", (long long)c->number);
 }
 
@@ -261,7 +263,7 @@ CallDiagnosis diagnose_waiting(const Session *session, const ResponseRow *row, W
                             .at = row->submitted_at };
         const Diagnoser x = { session_config(session), NULL, now, arena, &d };
         diagnosis_reason_set(&x, "settling",
-                             "the response waits for further parts until %s (source.settle, source.complete)",
+                             "the response is waiting for further parts until %s (source.settle, source.complete)",
                              time_format(&x, row->settles_at));
         return d;
 }
@@ -323,25 +325,26 @@ static void unflagged_explain(const Diagnoser *x, AuditOutcome outcome, Response
         x->d->is_settled = outcome != AUDIT_UNCLASSIFIED;
         if (outcome == AUDIT_IGNORED) {
                 diagnosis_reason_set(x, "ignored",
-                                     "the record is ignored: it matches source.ignore, or is a deleted row");
+                                     "the record was ignored because it matches source.ignore or marks a deleted row");
                 return;
         }
         Verdict verdict;
         rules_judge(&x->config->rules, r, x->arena, &verdict);
         const Text near_miss = rules_explain_near_miss(&x->config->rules, &verdict, r, x->arena);
         const char *code = outcome == AUDIT_UNCLASSIFIED ? "unclassified" : "not_flagged";
-        const char *advice = "To call such customers, change the rules, reload, then replay it";
+        const char *advice = "To call such customers, change the rules, reload, then replay the record";
         if (near_miss.data) {
-                diagnosis_reason_set(x, code, "no rule asks for a call%s; %s", scores_text(x, r, false),
+                diagnosis_reason_set(x, code, "no rule requires a call%s; %s", scores_text(x, r, false),
                                      near_miss.data);
         } else if (outcome == AUDIT_UNCLASSIFIED) {
-                diagnosis_reason_set(x, code, "no score that the rules use could be read%s", scores_text(x, r, true));
+                diagnosis_reason_set(x, code, "none of the scores that the rules use could be read%s",
+                                     scores_text(x, r, true));
                 advice = "If the record has a score, correct source.fields, reload, then replay it";
         } else if (verdict.rule && verdict.rule->overrides) {
-                diagnosis_reason_set(x, code, "rule \"%s\" overrides the others, and asks for no call%s",
+                diagnosis_reason_set(x, code, "rule \"%s\" overrides the others and requires no call%s",
                                      verdict.rule->name.data, scores_text(x, r, false));
         } else {
-                diagnosis_reason_set(x, code, "no rule asks for a call%s", scores_text(x, r, false));
+                diagnosis_reason_set(x, code, "no rule requires a call%s", scores_text(x, r, false));
         }
         replay_advise(x, r->source, &r->place, advice);
 }
@@ -351,10 +354,10 @@ static void anonymous_explain(const Diagnoser *x, Response *r)
         diagnosis_reason_set(
                 x, "anonymous", "the response is flagged, but was only counted because it has no customer ID (%s)",
                 r->source->place_of[FIELD_CUSTOMER] ? response_explain_unknown(r, FIELD_CUSTOMER, x->arena).data
-                                                    : "the source maps none");
+                                                    : "the source does not map one");
         replay_advise(x, r->source, &r->place,
                       "Correct the mapping of source.fields.customer, or set source.anonymous = \"case\". Reload, then "
-                      "replay it");
+                      "replay the record");
 }
 
 static void unstored_explain(const Diagnoser *x, const AuditItem *item, Response *r)
@@ -362,10 +365,11 @@ static void unstored_explain(const Diagnoser *x, const AuditItem *item, Response
         const char *advice = "To open its case";
         if (item->outcome == AUDIT_BEFORE_START)
                 diagnosis_reason_set(x, "before_start",
-                                     "the response was never processed, because it was in Kafka before the source's "
-                                     "start (source.start)");
+                                     "the response was never processed because it is older than source.start");
         else if (item->outcome == AUDIT_RULE_CHANGED)
-                diagnosis_reason_set(x, "rule_changed", "the rules of that time did not flag the response; today's do");
+                diagnosis_reason_set(x, "rule_changed",
+                                     "the rules in effect at the time did not flag the response, "
+                                     "but the current rules do");
         else if (item->outcome == AUDIT_ANONYMOUS)
                 diagnosis_reason_set(x, "anonymous",
                                      "the response was only counted, because it has no customer ID and %s at that time",
@@ -376,9 +380,9 @@ static void unstored_explain(const Diagnoser *x, const AuditItem *item, Response
                         x, audit_reason_name(item->reason), "the response is flagged, but has no case: %s",
                         audit_reason_cause(item->outcome == AUDIT_DISMISSED ? MISSING_DEAD_LETTER : item->reason));
         if (item->reason == MISSING_ID_CONFLICT)
-                advice = "Make source.fields.id unique, reload, then replay it";
+                advice = "Make source.fields.id unique, reload, then replay the record";
         if (item->reason == MISSING_UNREAD)
-                diagnosis_advice_set(x, "To see the backlog, or why reading has stopped:", "status");
+                diagnosis_advice_set(x, "To see the backlog, or why consuming has stopped:", "status");
         else
                 replay_advise(x, r->source, &r->place, advice);
 }
@@ -409,7 +413,7 @@ static int audit_item_explain(const Diagnoser *x, Session *session, const AuditI
                 anonymous_explain(x, r);
         else if (item->outcome == AUDIT_UPDATED)
                 diagnosis_reason_set(x, "withdrawn",
-                                     "a later part of the response replaced this one, and needs no call");
+                                     "a later part of the response replaced this one and needs no call");
         else
                 unstored_explain(x, item, r);
         return !is_stored && item->unchecked == AUDIT_UNCLASSIFIED ? review_explain(x, r) : 0;
@@ -451,7 +455,7 @@ int diagnose_record(Session *session, const Source *source, const Place *place, 
                 diagnosis_reason_set(&x, "unreadable", "the record cannot be read: %s", error);
                 replay_advise(
                         &x, source, place,
-                        "Have it sent again; or correct the source's format or fields.id, reload, then replay it");
+                        "Have the record resent, or correct the source's format or fields.id, reload, then replay it");
                 return 0;
         }
         response_date(&r);

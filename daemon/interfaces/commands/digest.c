@@ -74,7 +74,7 @@ static void digest_answer(Request *q, Digesting *g, Rating tapped)
 {
         int r = digest_make(g, tapped, &q->json);
         if (r == -E2BIG)
-                (void)request_fail(q, ERROR_UNAVAILABLE, "these days have more cases than there is memory for");
+                (void)request_fail(q, ERROR_UNAVAILABLE, "this period has too many cases for the memory limit");
         else
                 (void)!store_answered(q, g->session, r);
 }
@@ -135,7 +135,7 @@ int digest_rate(const PageView *p, Text word)
 {
         if (rating_said(word) != RATING_NONE)
                 return rating_keep(session_store(p->session), p->link.sequence, p->reader->id, rating_said(word));
-        (void)request_fail(p->q, ERROR_USAGE, "a digest is useful or not-useful");
+        (void)request_fail(p->q, ERROR_USAGE, "the rating must be useful or not-useful");
         return -EINVAL;
 }
 
@@ -164,7 +164,7 @@ static bool digest_take(Request *q, const DigestSendArgs *a, const Config *confi
                 return false;
         ret->reader = reader->id;
         ret->end = zone_day(reader->zone, until);
-        return ret->end > civil_days(2000, 1, 1) || request_fail(q, ERROR_USAGE, "--until is too long ago");
+        return ret->end > civil_days(2000, 1, 1) || request_fail(q, ERROR_USAGE, "--until is too far in the past");
 }
 
 void command_digest(Request *q, const DigestArgs *a, Session *session, WallTime now)
@@ -180,7 +180,7 @@ void command_digest_send(Request *q, const DigestSendArgs *a, Session *session, 
         if (!digest_take(q, a, session_config(session), now, &digest))
                 return;
         if (!digest_reader(&session_config(session)->digest, digest.reader))
-                (void)request_fail(q, ERROR_CONFIG, "they are not among digest.readers in closedloopd.conf");
+                (void)request_fail(q, ERROR_CONFIG, "this person is not listed in digest.readers in closedloopd.conf");
         else if (store_answered(q, session, digest_request(session, &digest, now)))
                 json_object(&q->json, J_INTEGER("digest", digest.row), J_TEXT("reader", digest.reader));
 }

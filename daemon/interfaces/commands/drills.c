@@ -19,10 +19,10 @@ void command_drill(Request *q, const DrillArgs *a UNUSED, Session *session, Wall
         int r = drill_request(session, now, q->arena, &d);
         if (r == -ENOENT)
                 request_fail(q, ERROR_CONFIG,
-                             "closedloopd.conf does not say what to send: drill = { source = \"NAME\"; "
+                             "no drill is configured; add this to closedloopd.conf: drill = { source = \"NAME\"; "
                              "answer = \"FILE\"; };");
         else if (r < 0)
-                request_fail(q, ERROR_TEMPORARY, "could not store it: %s", store_error(session_store(session)));
+                request_fail(q, ERROR_TEMPORARY, "could not store the drill: %s", store_error(session_store(session)));
         else
                 drill_write(&q->json, &d);
 }

@@ -95,7 +95,7 @@ static bool cause_or_topic_set(const PageView *p, Text cause, Text topic, Improv
         if (m->number > 0 && (is_omitted || is_unchanged))
                 return true;
         if (!cause.data == !topic.data)
-                return request_misused(p->q, TEXT("give either --cause or --topic"));
+                return request_misused(p->q, TEXT("specify either --cause or --topic"));
         m->cause = cause.data ? cause_canonical(config, cause, p->q->arena) : TEXT_NONE;
         m->topic = topic.data ? topic_canonical(config, topic, p->q->arena) : TEXT_NONE;
         if (topic.data && !topic_find(config, m->topic))
@@ -183,7 +183,7 @@ static bool edit_authorize_and_load(const PageView *p, int64_t number, Improveme
 {
         if (number == 0)
                 return improvement_may_create(&p->principal) ||
-                       request_fail(p->q, ERROR_FORBIDDEN, "starting an improvement needs access to reports");
+                       request_fail(p->q, ERROR_FORBIDDEN, "starting an improvement requires access to reports");
         return improvement_load_or_fail_request(p, number, m) &&
                (improvement_allows(m, &p->principal, OPERATION_EDIT_IMPROVEMENTS) ||
                 request_fail(p->q, ERROR_FORBIDDEN, "this improvement belongs to another team"));

@@ -203,7 +203,7 @@ static bool filters_read(Listing *l)
         for (FilterId id = 0; id < FILTER_MAX; id++) {
                 const Text value = text_trim(values[id]);
                 if (values[id].data && value.len == 0)
-                        l->view.q->warning = arena_textf(l->view.q->arena, "warning: --%s is empty and filters nothing",
+                        l->view.q->warning = arena_textf(l->view.q->arena, "warning: --%s is empty and was ignored",
                                                          FILTER_KINDS[id].name);
                 values[id] = value.len == 0 ? TEXT_NONE : filter_value_canonicalize(l, id, value);
                 if (value.len > VALUE_BYTES_MAX && id != FILTER_CUSTOMER)
@@ -255,7 +255,9 @@ static bool token_scope_check(const Listing *l)
         if (f->territory[0].data && !text_equal(f->territory[0], p->territory))
                 example.territory = f->territory[1];
         return p->kind != PRINCIPAL_TOKEN || access_decide(p, OPERATION_READ_CASES, &example) != ACCESS_NONE ||
-               request_fail(l->view.q, ERROR_FORBIDDEN, "this token does not see the cases of this owner or territory");
+               request_fail(l->view.q, ERROR_FORBIDDEN,
+                            "this token has no access to the cases of this owner or "
+                            "territory");
 }
 
 /* Checks an owner, unit or cause that the configuration does not have. The name is accepted if a stored case has it;
@@ -274,7 +276,7 @@ static bool filter_name_check_used_by_cases(const Listing *l, FilterId id, CaseF
                 return filter_reject(l, id, TEXT_NONE);
         /* Scripts and API clients expect an empty list for an unknown owner, so only warn. */
         p->q->warning =
-                arena_textf(p->q->arena, "warning: nobody in people.csv or groups.csv has the id \"" TEXT_F "\"",
+                arena_textf(p->q->arena, "warning: nobody in people.csv or groups.csv has the ID \"" TEXT_F "\"",
                             TEXT_ARG(only_by_name.owner));
         return true;
 }
@@ -316,7 +318,7 @@ static bool figure_access_check(const Listing *l, const FigureQuery *query, Subs
         const bool is_own_row = query->scope == BY_REP && text_equal(query->name, p->person);
         if (lists_all_comments || is_own_row)
                 return true;
-        return request_fail(l->view.q, ERROR_FORBIDDEN, "this filter needs access to reports");
+        return request_fail(l->view.q, ERROR_FORBIDDEN, "this filter requires access to reports");
 }
 
 static int amount_compare_by_case_number(const void *a, const void *b)
@@ -409,7 +411,7 @@ bool listing_run(Listing *l)
         l->query.filter.now = p->now;
         if (l->query.lists_comments && access_decide(&p->principal, OPERATION_READ_COMMENTS, NULL) == ACCESS_NONE)
                 return request_fail(p->q, ERROR_NOT_FOUND,
-                                    "they manage nobody and are not among reports.feedback_readers");
+                                    "this person is not a manager and is not listed in reports.feedback_readers");
         if (!filters_read(l) || !customer_id_resolve(l))
                 return false;
         if (!token_scope_check(l) || !filter_names_check(l) || !figure_filter_apply(l))

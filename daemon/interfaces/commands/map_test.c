@@ -29,7 +29,7 @@ const Source *request_source(Request *q, const Config *config, Text name)
         for (size_t i = 0; i < config->source_count; i++)
                 buffer_putf(&list, "%s\"" TEXT_F "\"", i > 0 ? ", " : "", TEXT_ARG(config->sources[i].name));
         if (!source)
-                request_fail(q, ERROR_NOT_FOUND, "there is no source \"" TEXT_F "\"; there is " TEXT_F, TEXT_ARG(name),
+                request_fail(q, ERROR_NOT_FOUND, "there is no source \"" TEXT_F "\"; available sources: " TEXT_F, TEXT_ARG(name),
                              TEXT_ARG(buffer_text(&list)));
         return source;
 }

@@ -31,7 +31,8 @@ static void open_result_write(Request *q, const Act *act)
         if (may_read || !has_joined)
                 json_field_bool(w, "reopened", act->has_reopened);
         if (has_joined && owner.data && (!may_read || !text_equal(owner, act->after.owner)))
-                json_members(w, J_WORD("warning", "the customer's case keeps its owner; use assign to move it"));
+                json_members(w, J_WORD("warning", "the customer's case keeps its owner; use assign to change the "
+                                                  "owner"));
         json_key(w, "case");
         opened_case_write(q, &act->after, may_read);
         json_close(w, '}');
@@ -44,8 +45,8 @@ static void on_open_done(void *userdata, Act *act)
                 open_result_write(q, act);
         else if (act->is_put_off)
                 (void)request_fail(q, ERROR_TEMPORARY, "%s: %s",
-                                   act->is_in_doubt ? "the case may have been saved; look for it before you try again"
-                                                    : "not saved, because the database cannot be written to",
+                                   act->is_in_doubt ? "the case may have been saved; check for it before you try again"
+                                                    : "not saved because the database is not writable",
                                    act->reason);
         else
                 (void)request_fail(q, ERROR_REFUSED, "%s", act->reason);

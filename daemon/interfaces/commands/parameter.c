@@ -82,9 +82,10 @@ static bool positive_number_parse(Request *q, const Parameter *p, Text value, in
                 *ret = number;
                 return true;
         }
-        return p->max == 0 ? request_fail(q, ERROR_USAGE, "\"" TEXT_F "\" is not a number from 1 on", TEXT_ARG(value))
-                           : request_fail(q, ERROR_USAGE, "--%s takes a whole number from 1 to %lld",
-                                          parameter_name(p, '-', q->arena).data, (long long)p->max);
+        return p->max == 0
+                       ? request_fail(q, ERROR_USAGE, "\"" TEXT_F "\" is not a positive whole number", TEXT_ARG(value))
+                       : request_fail(q, ERROR_USAGE, "--%s takes a whole number from 1 to %lld",
+                                      parameter_name(p, '-', q->arena).data, (long long)p->max);
 }
 
 /* Returns today's date (days since 1970) in the machine's time zone, because some commands run without a
@@ -122,7 +123,7 @@ static bool offset_or_day_parse(Request *q, const Parameter *p, Text value, Opti
         if (p->type == PARAMETER_OFFSET) {
                 const bool is_valid =
                         text_integer(value, &ret->value) && ret->value >= 0 && (p->max == 0 || ret->value <= p->max);
-                return is_valid || argument_reject(q, p, "takes a number from 0 on", value);
+                return is_valid || argument_reject(q, p, "takes a number of 0 or more", value);
         }
         const char *fault = day_said(value, machine_zone_today(), false, &ret->value)
                                     ? NULL
@@ -135,7 +136,7 @@ bool arguments_set(Request *q, const Parameter *p, Text value)
 {
         void *member = arguments_value(q, p);
         if (p->excluded & q->interface)
-                return request_fail(q, ERROR_USAGE, "%s is an option of closedloopctl only",
+                return request_fail(q, ERROR_USAGE, "%s is available only in closedloopctl",
                                     parameter_name(p, '_', q->arena).data);
         if (p->type == PARAMETER_LIST) {
                 TextList *list = member;
@@ -188,7 +189,8 @@ bool arguments_check(Request *q)
                 const Text text = parameter_is_text(p) ? *(Text *)arguments_value(q, p) : TEXT_NONE;
                 if (p->type == PARAMETER_CHOICE && (text.data || p->is_required) && !choices_have(p->choices, text))
                         return argument_reject(
-                                q, p, arena_join(q->arena, TEXT("is one of "), parameter_choices(p, q->arena)).data,
+                                q, p,
+                                arena_join(q->arena, TEXT("must be one of "), parameter_choices(p, q->arena)).data,
                                 text);
                 if (!p->is_required)
                         continue;

@@ -210,7 +210,7 @@ const char *absence_parse(Request *q, const AwayArgs *args, const Roster *roster
                 return argument_refuse(q, "until", PHRASE("the date must be within the next 12 months"));
         else if (a.delegate.data &&
                  (text_equal(a.delegate, a.person) || !roster_has(roster, a.delegate, wall_later(now, a.from))))
-                return argument_refuse(q, "delegate", "--delegate takes the id of another person, or of a group");
+                return argument_refuse(q, "delegate", "--delegate takes the ID of another person or of a group");
         *ret = a;
         return NULL;
 }
@@ -246,7 +246,8 @@ static void away_run(Request *q, Session *session, WallTime now)
                 (void)request_fail(q, ERROR_IO, "%s", store_error(session_store(session)));
         else if (!is_change && !absence_list_fits(session_absences(session), a.person))
                 (void)request_fail(q, ERROR_REFUSED,
-                                   "there are too many absences to list under the memory limit; name a person, or raise the limit");
+                                   "there are too many absences to list within the memory limit; name a person or "
+                                   "raise the limit");
         else
                 absences_write(q, session, a.person, NULL, now);
 }
@@ -255,7 +256,7 @@ bool command_away(Request *q, const AwayArgs *a)
 {
         const bool is_change = a->until.data || a->back;
         if (is_change ? !a->person.data : a->from.data || a->delegate.data)
-                return request_misused(q, TEXT("say who is away, and with --until their last day"));
+                return request_misused(q, TEXT("name the absent person, and give their last day with --until"));
         (is_change ? request_update : request_query)(q, away_run);
         return true;
 }

@@ -15,7 +15,8 @@ static bool pilot_take(Request *q, OptionalInteger first, OptionalInteger last, 
         if (!sheet_reader(q, config, now, &reader) || !sheet_period(q, first, last, config->zone, &from, &until))
                 return false;
         if (reader.under.count)
-                return request_fail(q, ERROR_NOT_FOUND, "it shows all units, and so is for reports.readers");
+                return request_fail(q, ERROR_NOT_FOUND, "this report shows all units, so it is limited to "
+                                                        "reports.readers");
         if (!config->pilot.is_on)
                 return request_fail(q, ERROR_CONFIG,
                                     "no pilot is configured; add pilot = { }; to closedloopd.conf");

@@ -253,24 +253,24 @@ static Text step_reason(Request *q, const Policy *policy, const Step *s)
         static const char *const FOLLOW_UPS[MESSAGE_MAX] = {
                 [MESSAGE_DID_YOU_MEET] = "half an hour after the planned time",
                 [MESSAGE_HOW_IT_ENDED] = "the customer was reached, and the case is not closed",
-                [MESSAGE_COMMITMENT] = "promised to the customer, and due a day later",
-                [MESSAGE_COMMITMENT_DUE] = "promised to the customer; each working day until it is kept",
+                [MESSAGE_COMMITMENT] = "a commitment to the customer is due a day later",
+                [MESSAGE_COMMITMENT_DUE] = "a commitment to the customer; repeated each working day until it is kept",
                 [MESSAGE_RESOLUTION_DUE] = "the resolution deadline is near",
                 [MESSAGE_UNRESOLVED] = "the resolution deadline has passed; repeated until the case is closed",
         };
         if (is_of_follow_up(s->message))
                 return text_from(FOLLOW_UPS[s->message]);
         if (s->rung == RUNG_NONE && s->message == MESSAGE_WINDOW_MISSED)
-                return TEXT("the deadline has passed, and the escalation comes later");
+                return TEXT("the deadline has passed; escalation follows later");
         if (!policy || s->rung >= policy->rung_count)
                 return TEXT_NONE;
         const Rung *rung = &policy->ladder[s->rung];
         Text reason = arena_textf(q->arena, "after " TEXT_F "%s%s", TEXT_ARG(delay_text(q->arena, rung->after)),
-                                  rung->any_time ? ", any time" : "", s->occurrence > 0 ? ", again" : "");
+                                  rung->any_time ? ", any time" : "", s->occurrence > 0 ? ", repeated" : "");
         bool has_notice = policy->least_notice.span.us > 0 || policy->least_notice.days > 0;
         if (!has_notice || !step_is_about_the_owner(s))
                 return reason;
-        return arena_textf(q->arena, TEXT_F "; not before the owner had " TEXT_F, TEXT_ARG(reason),
+        return arena_textf(q->arena, TEXT_F "; not before the owner has had " TEXT_F, TEXT_ARG(reason),
                            TEXT_ARG(delay_text(q->arena, policy->least_notice)));
 }
 
@@ -359,7 +359,7 @@ static void failed_retry(Request *q, const RetryArgs *a, Session *session, WallT
         const Text channel = a->channel;
         RetryCounts counts;
         if (a->delivery > 0 || !a->failed)
-                request_misused(q, TEXT("give either a delivery number or --failed"));
+                request_misused(q, TEXT("specify either a delivery number or --failed"));
         else if (channel.data && !config_channel(session_config(session), channel))
                 request_fail(q, ERROR_REFUSED, "there is no channel \"" TEXT_F "\"", TEXT_ARG(channel));
         else if (store_answered(q, session, outbox_retry_failed(session, channel, now, &counts)))
@@ -377,7 +377,7 @@ void command_retry(Request *q, const RetryArgs *a, Session *session, WallTime no
         if (r == -ENOENT)
                 request_fail(q, ERROR_NOT_FOUND, "there is no delivery %lld", (long long)delivery);
         else if (r == -EINVAL)
-                request_fail(q, ERROR_REFUSED, "delivery %lld has not failed: only failed ones can be tried again",
+                request_fail(q, ERROR_REFUSED, "delivery %lld has not failed; only failed deliveries can be retried",
                              (long long)delivery);
         else if (store_answered(q, session, r))
                 json_object(&q->json, J_INTEGER("delivery", delivery));

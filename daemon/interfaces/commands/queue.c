@@ -104,9 +104,9 @@ static void queue_keep_visible(WorkQueue *queue, const Principal *principal)
 static bool queue_person_check(Request *q, const Config *config, Text person, WallTime now)
 {
         if (person.len == 0)
-                return request_misused(q, TEXT("person is required: whose queue to show"));
+                return request_misused(q, TEXT("person is required: name the person whose queue to show"));
         if (q->principal.person.data && !text_equal(person, q->principal.person))
-                return request_fail(q, ERROR_FORBIDDEN, "this token sees only its own person's queue");
+                return request_fail(q, ERROR_FORBIDDEN, "this token can only show its own person's queue");
         const RequestError error = q->interface == INTERFACE_API ? ERROR_USAGE : ERROR_NOT_FOUND;
         if (request_fail_joiner(q, error, &config->roster, person, now))
                 return false;

@@ -119,16 +119,16 @@ static bool people_check(Request *q, const Staff *staff, Text from, const Reassi
         const Party to = roster_party(staff->roster, request->to, staff->now);
         if (!has_cases && from.data && !roster_person_last(staff->roster, from, staff->now) &&
             !roster_group(staff->roster, from))
-                return request_fail(q, ERROR_REFUSED, "--from-owner: no person or group has the id \"" TEXT_F "\"",
+                return request_fail(q, ERROR_REFUSED, "--from-owner: no person or group has the ID \"" TEXT_F "\"",
                                     TEXT_ARG(from));
         if (request_fail_joiner(q, ERROR_REFUSED, staff->roster, request->to, staff->now) ||
             request_fail_joiner(q, ERROR_REFUSED, staff->roster, request->by, staff->now))
                 return false;
         if (!party_is_somebody(to))
-                return request_fail(q, ERROR_REFUSED, "--to: no person or group has the id \"" TEXT_F "\"",
+                return request_fail(q, ERROR_REFUSED, "--to: no person or group has the ID \"" TEXT_F "\"",
                                     TEXT_ARG(request->to));
         if (!text_is(request->by, "administrator") && !roster_person(staff->roster, request->by, staff->now))
-                return request_fail(q, ERROR_REFUSED, "--by: no person has the id \"" TEXT_F "\"",
+                return request_fail(q, ERROR_REFUSED, "--by: no person has the ID \"" TEXT_F "\"",
                                     TEXT_ARG(request->by));
         return !staff_is_away(staff, to) ||
                request_fail(q, ERROR_REFUSED, TEXT_F " is away; choose somebody else", TEXT_ARG(request->to));
@@ -191,7 +191,7 @@ static void bulk_cases_select(void *userdata, Session *session, WallTime now)
                 return;
         if (count == 0 && territory.data && !roster_covers(staff.roster, territory, now)) {
                 (void)request_fail(q, ERROR_REFUSED,
-                                   "--territory: \"" TEXT_F "\" has no such cases, and is not in "
+                                   "--territory: \"" TEXT_F "\" has no matching cases and is not in "
                                    "the active territories.csv; see closedloopctl territories",
                                    TEXT_ARG(territory));
                 return;
@@ -226,11 +226,12 @@ bool reassign_owner(Request *q, const ActionArgs *a)
                 (a->from_owner.data && a->from_owner.len == 0) || (a->territory.data && a->territory.len == 0);
         if (a->to.len == 0 || !has_selection || has_empty_value)
                 return request_misused(
-                        q, TEXT("give a case number, --from-owner or --territory, and the new owner with --to"));
+                        q, TEXT("specify a case number, --from-owner or --territory, and the new owner with --to"));
         if (text_equal(a->from_owner, a->to))
                 return request_misused(q, TEXT("--from-owner and --to are the same"));
         if (a->key.data)
-                return request_misused(q, TEXT("--key needs a case number; --from-owner is safe to repeat without it"));
+                return request_misused(q, TEXT("--key requires a case number; --from-owner is safe to repeat "
+                                               "without a key"));
         viewer_ask(q->backend->viewer, *q->backend->config, (Call){ bulk_cases_select, on_bulk_cases_selected, bulk });
         return true;
 }

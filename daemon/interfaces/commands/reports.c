@@ -19,7 +19,7 @@ static bool period_take(Request *q, Text name, OptionalInteger first, OptionalIn
                 return true;
         }
         if (name.data)
-                return request_misused(q, TEXT("either --period, or --from and --until"));
+                return request_misused(q, TEXT("specify either --period, or --from and --until"));
         WallTime from = WALL_NONE, until = zone_day_begins(zone, today + 1);
         if (!sheet_period(q, first, last, zone, &from, &until))
                 return false;
@@ -60,7 +60,8 @@ static bool grouping_take(Request *q, const Config *config, Text said, FigureQue
 {
         if (said.data && !summary_grouping_parse(config, said, ret))
                 return request_fail(q, ERROR_USAGE,
-                                    "a grouping is one of rep, unit, department, territory, rule, source, cause, account, "
+                                    "the grouping must be one of rep, unit, department, territory, rule, source, "
+                                    "cause, account, "
                                     "week, month, year, or a custom field that has a label in its source");
         if (*ret != BY_FIELD)
                 return true;
@@ -134,7 +135,8 @@ void command_report(Request *q, const ReportArgs *a, Session *session, WallTime 
                 json_close(&q->json, '}');
         if (r == -E2BIG)
                 (void)request_fail(q, ERROR_USAGE,
-                                   "this period has more cases or accounts than there is memory for: ask for a shorter one");
+                                   "this period has too many cases or accounts for the memory limit; choose a "
+                                   "shorter one");
         else if (!q->error)
                 (void)!store_answered(q, session, r);
 }
@@ -144,7 +146,8 @@ static bool score_grouping_take(Request *q, Text said, ScoreGrouping *ret)
         return !said.data || score_grouping_parse(said, ret) ||
                request_fail(
                        q, ERROR_USAGE,
-                       "a grouping is one of unit, territory, department, source, day, week, month, quarter, year");
+                       "the grouping must be one of unit, territory, department, source, day, week, month, quarter, "
+                       "year");
 }
 
 void command_scores(Request *q, const ScoresArgs *a, Session *session, WallTime now)

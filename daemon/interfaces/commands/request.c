@@ -53,11 +53,11 @@ static bool client_has_left(void *userdata)
 static void on_query_failed(void *userdata, int error)
 {
         Request *q = userdata;
-        const char *reason = "cancelled: the client has closed the connection";
+        const char *reason = "cancelled: the client closed the connection";
         if (error == -EBUSY)
                 reason = "busy: too many reports and searches are waiting; try again in a minute";
         else if (error == -ETIMEDOUT)
-                reason = "not finished within store.query_timeout; choose a shorter period, or try later";
+                reason = "the query exceeded store.query_timeout; choose a shorter period or try again later";
         q->about.len = 0;
         (void)request_fail(q, ERROR_TEMPORARY, "%s", reason);
         request_end(q);
@@ -133,7 +133,7 @@ bool request_fail_joiner(Request *q, RequestError error, const Roster *roster, T
 bool request_fail_stranger(Request *q, RequestError error, const char *option, const Roster *roster, Text id)
 {
         const Suggestion nearest = roster_suggestion(roster, id, clock_wall());
-        return request_fail(q, error, "%snobody in people.csv has the id %s%s", option, report_quote(q->arena, id),
+        return request_fail(q, error, "%snobody in people.csv has the ID %s%s", option, report_quote(q->arena, id),
                             suggestion_text(&nearest, q->arena));
 }
 

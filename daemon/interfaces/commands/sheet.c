@@ -50,7 +50,7 @@ bool sheet_reader(Request *q, const Config *config, WallTime now, SheetReader *r
                               person ? person->zone : config->zone,
                               request_notation(q, person ? language_find(person->language) : NULL, config->reports.currency) };
         return level != ACCESS_NONE ||
-               request_fail(q, ERROR_NOT_FOUND, "they manage nobody, and are not among reports.readers");
+               request_fail(q, ERROR_NOT_FOUND, "this person is not a manager and is not listed in reports.readers");
 }
 
 bool sheet_reach(Request *q, Session *session, const FigureQuery *query, Reach *ret)

@@ -193,8 +193,8 @@ static bool units_write(Charting *k)
         for (size_t i = 0; i < count; i++)
                 json_put_text(&k->q->json, units[i]);
         json_close(&k->q->json, ']');
-        return text_is_among(k->unit, units, count) || request_fail(k->q, ERROR_NOT_FOUND, "nobody %s has this unit",
-                                                                    k->reader.under.count ? "of theirs" : "in people.csv");
+        return text_is_among(k->unit, units, count) || request_fail(k->q, ERROR_NOT_FOUND, "nobody %s belongs to this unit",
+                                                                    k->reader.under.count ? "in their teams" : "in people.csv");
 }
 
 void command_chart(Request *q, const ChartArgs *a, Session *session, WallTime now)

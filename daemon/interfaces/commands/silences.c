@@ -34,8 +34,8 @@ static void silence_store(Request *q, Silence s, Text until, Session *session, W
         if (!arguments_are_storable(q) || !take_end(q, session_config(session), s.author, until, now, &s.until))
                 return;
         if (silence_request(session, &s, now, q->arena, &refusal) < 0)
-                request_fail(q, ERROR_TEMPORARY, "could not store it%s: %s",
-                             store_doubt(session_store(session)) ? "" : ", nothing has changed",
+                request_fail(q, ERROR_TEMPORARY, "could not store the silence%s: %s",
+                             store_doubt(session_store(session)) ? "" : ", so nothing was changed",
                              store_error(session_store(session)));
         else if (refusal)
                 request_misused(q, text_from(refusal));

@@ -43,7 +43,7 @@ void command_sync(Request *q, const SyncArgs *a, Session *session, WallTime now)
                 request_fail(q, ERROR_REFUSED, "there is no case %lld", (long long)a->number);
         else if (r == 0 && a->number > 0)
                 request_fail(q, ERROR_REFUSED,
-                             "case %lld is not sent: it is erased, a drill, or a shadow, control or unit case",
+                             "case %lld was not sent: erased, drill, shadow, control and unit cases are never synced",
                              (long long)a->number);
         else if (store_answered(q, session, r))
                 json_object(&q->json, J_INTEGER("case", a->number), J_BOOL("all", a->all));

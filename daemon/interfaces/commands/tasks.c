@@ -116,8 +116,8 @@ bool command_backup(Request *q, const BackupArgs *a)
         if ((*q->backend->config)->postgresql.conninfo.data)
                 return request_fail(
                         q, ERROR_CONFIG,
-                        "no backup was made: the database is in PostgreSQL. pg_dump --format=custom makes one "
-                        "while the service runs");
+                        "no backup was made because the database is in PostgreSQL. Use pg_dump --format=custom, "
+                        "which works while the service is running");
         return backup_start(q->backend->maintenance, a->file, backup_answer, q, &reason) ||
                request_fail(q, ERROR_TEMPORARY, "no backup was made: %s", reason);
 }
@@ -132,7 +132,7 @@ static void partition_fail(Request *q, const Placement *p)
                 request_fail(q, ERROR_NOT_FOUND, "topic \"" TEXT_F "\" has no partition %d", TEXT_ARG(p->topic),
                              p->partition);
         else if (p->error == -ERANGE)
-                request_fail(q, ERROR_REFUSED, "offset %lld is not in the log: it goes from %lld to %lld",
+                request_fail(q, ERROR_REFUSED, "offset %lld is out of range: the log runs from %lld to %lld",
                              (long long)p->offset, (long long)p->begin, (long long)p->end);
         else
                 request_fail(
@@ -156,14 +156,14 @@ static bool placement_read(Request *q, const PartitionArgs *a, Placement *p)
         Text from = a->from;
         int64_t number;
         if (!text_integer(a->number, &number) || number < 0 || number > INT32_MAX)
-                return request_fail(q, ERROR_USAGE, "\"" TEXT_F "\" is not a partition number; they start at 0",
+                return request_fail(q, ERROR_USAGE, "\"" TEXT_F "\" is not a partition number (partitions start at 0)",
                                     TEXT_ARG(a->number));
         p->topic = a->topic;
         p->partition = (int32_t)number;
         p->where = text_is(from, "beginning") ? PLACE_BEGINNING : text_is(from, "end") ? PLACE_END : PLACE_OFFSET;
         if (p->where != PLACE_OFFSET || (from.data && text_integer(from, &p->offset) && p->offset >= 0))
                 return true;
-        return request_misused(q, TEXT("--from has to be beginning, end or an offset"));
+        return request_misused(q, TEXT("--from must be beginning, end or an offset"));
 }
 
 bool command_partition(Request *q, const PartitionArgs *a)
@@ -173,7 +173,7 @@ bool command_partition(Request *q, const PartitionArgs *a)
         if (!placement_read(q, a, p))
                 return false;
         return feed_place(q->backend->feed, p) ||
-               request_fail(q, ERROR_NOT_FOUND, "no source reads a topic \"" TEXT_F "\"", TEXT_ARG(p->topic));
+               request_fail(q, ERROR_NOT_FOUND, "no source reads topic \"" TEXT_F "\"", TEXT_ARG(p->topic));
 }
 
 static void cluster_accept_answer(ClusterAcceptance *acceptance)
@@ -181,10 +181,11 @@ static void cluster_accept_answer(ClusterAcceptance *acceptance)
         Request *q = acceptance->userdata;
         if (acceptance->error == -EALREADY)
                 request_fail(q, ERROR_REFUSED,
-                             "the brokers are the cluster that was read before: there is nothing to accept");
+                             "the Kafka cluster has not changed, so there is nothing to accept");
         else if (acceptance->error == -ENOTCONN)
                 request_fail(q, ERROR_REFUSED,
-                             "no broker has answered, so there is no cluster to accept; closedloopctl status shows why");
+                             "no broker has responded, so there is no cluster to accept; closedloopctl status shows "
+                             "why");
         else if (acceptance->error < 0)
                 request_fail(q, ERROR_TEMPORARY, "could not store the new cluster; closedloopctl status shows why");
         request_end(q);
@@ -208,7 +209,7 @@ static void replay_answer(Replay *p)
                         "replayed",
                         (long long)p->number);
         else if (p->error < 0)
-                request_fail(q, ERROR_TEMPORARY, "could not read the database; %zu were replayed until then",
+                request_fail(q, ERROR_TEMPORARY, "could not read the database after replaying %zu of the dead letters",
                              p->replayed);
         else
                 json_object(&q->json, J_INTEGER("found", p->found), J_INTEGER("replayed", p->replayed),
@@ -223,7 +224,8 @@ static void reread_answer(Reread *r)
         Request *q = r->userdata;
         if (r->error < 0)
                 request_fail(q, ERROR_TEMPORARY,
-                             "after %zu: " TEXT_F ". Run the same command again; nobody is notified twice", r->read,
+                             "the replay stopped early (records read: %zu): " TEXT_F ". Run the same command again; "
+                                                                                     "nobody will be notified twice", r->read,
                              TEXT_ARG(r->words));
         else
                 json_object(&q->json, J_TEXT("source", r->source), J_INTEGER("read", r->read),
@@ -252,7 +254,7 @@ static bool reread_start(Request *q, const ReplayArgs *a)
         r->to = a->to.is_given ? a->to.value : -1;
         if (!wall_is_set(r->since) && (r->from < 0 || r->partition < 0))
                 return request_fail(q, ERROR_USAGE,
-                                    "replay needs a start: --since TIME, or --partition NUMBER --from OFFSET");
+                                    "replay needs a starting point: --since TIME, or --partition NUMBER --from OFFSET");
         q->progress = &r->read;
         const char *reason = feed_reread(q->backend->feed, r);
         return !reason || request_fail(q, ERROR_NOT_FOUND, "%s", reason);
@@ -304,14 +306,14 @@ static void on_mail_taken(void *userdata, MailFate fate)
         if (fate == MAIL_REFUSED)
                 (void)request_fail(q, ERROR_REFUSED, "your message was not accepted; please contact us in the usual way");
         if (fate == MAIL_PUT_OFF)
-                (void)request_fail(q, ERROR_TEMPORARY, "the mail could not be stored; try again later");
+                (void)request_fail(q, ERROR_TEMPORARY, "the email could not be stored; try again later");
         request_end(q);
 }
 
 bool command_mail(Request *q, const MailArgs *a UNUSED)
 {
         if (q->input.len == 0)
-                return request_fail(q, ERROR_NOT_FOUND, "there is no mail on standard input");
+                return request_fail(q, ERROR_NOT_FOUND, "there is no email on standard input");
         q->backend->mail(q->backend->service, q->input, on_mail_taken, q);
         return true;
 }

@@ -27,8 +27,8 @@
 
 #define DELIVERY_LINE \
         "  {delivery:>5} {due_at:time} {<14}" MESSAGE_LABEL("early") "{/} {recipient:person=10} {channel:12} {state}{?case} #{case}{/}" \
-        "{?list}, on list {list}{/}{?held!=no}, held ({held}){/}{?delay_seconds>59}, after {delay_seconds:clock}{/}" \
-        "{?attempts>1}, {attempts} tries{/}{?state!=accepted}{?detail}, {detail:prose}{/}{/}{?next_at}, next {next_at:time}{/}\n" \
+        "{?list}, in list {list}{/}{?held!=no}, held ({held}){/}{?delay_seconds>59}, after {delay_seconds:clock}{/}" \
+        "{?attempts>1}, {attempts} attempts{/}{?state!=accepted}{?detail}, {detail:prose}{/}{/}{?next_at}, next {next_at:time}{/}\n" \
         MESSAGE_FOOTNOTE
 
 #define CORRECTION(name) \
@@ -37,23 +37,23 @@
 
 #define EVENT_LINE \
         "  {sequence:>3} {at:time} {kind:8} {by:person=13} {?happened_at}(took place {happened_at:time}) {/}" \
-        "{?kind=flagged}{?detail.unit}a shift{;}{?detail.door}complaint entered{;}response {detail.response:log}{/}{/}, rule {detail.rule}{?detail.owner}, owner {detail.owner:person}{/}{/}" \
+        "{?kind=flagged}{?detail.unit}unusual change{;}{?detail.door}complaint entered{;}response {detail.response:log}{/}{/}, rule {detail.rule}{?detail.owner}, owner {detail.owner:person}{/}{/}" \
         "{?kind=changed}response {detail.response:log}, {?detail.rule}rule {detail.rule}{;}needs no call{/}{/}" \
-        "{?kind=due}{?awaits_alert}waits: the owner's alert is not accepted yet{;}" \
+        "{?kind=due}{?awaits_alert}waiting: the owner's alert has not been delivered yet{;}" \
                 "{?alert_given_up}the owner's alert could not be delivered; {/}" \
                 "{?said}{*said}{?message=help-told}{message:description} (to {recipient:person}){;}" \
-                MESSAGE_LABEL("alert_given_up") " to {recipient:person}{/}{,}{/}{;}rescheduled{?detail.reschedules} by the corrected clock{/}{/}{/}{/}" \
+                MESSAGE_LABEL("alert_given_up") " to {recipient:person}{/}{,}{/}{;}rescheduled{?detail.reschedules} after a clock correction{/}{/}{/}{/}" \
         "{?kind=attempt,contact}{detail.channel}{?detail.channel}{?detail.result}: {/}{/}{detail.result}{/}" \
         "{?kind=claim,assign,reopen}owner {detail.owner:person}{/}{?detail.choice}\n      {~}{detail.choice:prose}{/}{/}" \
         "{?kind=close,amend}outcome {detail.outcome}{?detail.cause}, cause {detail.cause:log}{/}" \
         "{?detail.amount}, amount {detail.amount}{/}{/}" \
         "{?detail.marked}{?kind!=undo}marked the customer's message: {/}{?kind=unsubscribe}stop{/}{/}" \
-        "{?kind=prefer}says when to call{/}{?kind=confirm}it is resolved{/}{?kind=reject}it is not resolved{/}" \
+        "{?kind=prefer}preferred call time{/}{?kind=confirm}it is resolved{/}{?kind=reject}it is not resolved{/}" \
         "{?kind=plan,appointment,cancel}for {detail.due:time}{/}{?kind=undelivered}the message of event {detail.keeps}{/}" \
         "{?kind=commit,refer}{detail.keeper:person}, by {detail.due:time}{/}" \
-        "{?kind=kept}event {detail.keeps} is done{/}{?kind=decline}event {detail.keeps} is declined{/}" \
+        "{?kind=kept}event {detail.keeps} is done{/}{?kind=decline}event {detail.keeps} was declined{/}" \
         "{?kind=reschedule}event {detail.keeps} is now due {detail.due:time}{/}" CORRECTIONS \
-        "{?kind=undo}event {detail.undoes} is undone: {back_to}{/}" \
+        "{?kind=undo}event {detail.undoes} was undone: {back_to}{/}" \
         "{?detail.silence}; held by silence {detail.silence}{/}" \
         "{?detail.reached_in}; no second call after case {detail.reached_in}{/}" \
         "{?detail.note} ({?by=roster}{detail.note:prose}{;}{detail.note:log}{/}){/}{?detail.caller}, recorded by {detail.caller:log} via {detail.door}{/}\n"
@@ -85,16 +85,16 @@
 static const char CASES[] =
         "{?data}  case state      severity {<person=10}owner{/} deadline                customer\n"
         "{*data}" CASE_LINE "{/}{?about.is_cut}(the first {data:count}; --limit N for more)\n{/}"
-        "{;}no such cases\n{/}";
+        "{;}no matching cases\n{/}";
 
 static const char ACCOUNTS[] =
         "{?data}        value       kept    at risk       lost  open  overdue  cases  status   account\n"
         "{*data}{value:>13}{kept:>11}{at_risk:>11}{lost:>11}{open:>6}{overdue:>9}{case_count:>7}  {status:7}  {account:log}\n{/}"
-        "{?about.is_cut}(the first {data:count}; --limit N for more)\n{/}{;}no case names an account\n{/}";
+        "{?about.is_cut}(the first {data:count}; --limit N for more)\n{/}{;}no cases have an account\n{/}";
 
 static const char ACCOUNT[] =
         "{*data}{account:log}{?value}: {value}{?currency} {currency}{/}{/}{?status}, {status}{/}\n"
-        "{?value}over all time: {kept} kept, {at_risk} at risk, {lost} lost\n{/}"
+        "{?value}all time: {kept} kept, {at_risk} at risk, {lost} lost\n{/}"
         "{case_count:+case}, {open} open, {overdue} overdue\n"
         "{?people}\nperson                           cases  open\n"
         "{*people}{<32}{customer_name|customer:name=31}{/}{case_count:>6}{open:>6}\n{/}{/}"
@@ -118,7 +118,7 @@ static const char QUEUE[] =
 static const char CASE[] =
         "{*data.case}case {number}: {state}, {severity}{?overdue}, OVERDUE{/}{?unresolved}, UNRESOLVED{/}" MODE "\n"
         "  id           {id}\n"
-        "  owner        {owner:person}{?owner_is_group} (a group: nobody has claimed it){/}\n"
+        "  owner        {owner:person}{?owner_is_group} (a group; not yet claimed){/}\n"
         "{?unit}  unit         {unit}{;}  customer     {customer:log} (source {source}){/}\n"
         "{*data.shift}" SHIFT_LINES "{/}"
         "{?territory}  territory    {territory:log}\n{/}"
@@ -126,18 +126,17 @@ static const char CASE[] =
         TIME_LINE("submitted   ", "submitted_at")
         TIME_LINE("opened      ", "opened_at")
         TIME_LINE("deadline    ", "window_ends_at")
-        "{?agreed_until}  agreed       because of an appointment, not overdue until {agreed_until:time}\n{/}"
+        "{?agreed_until}  agreed       not overdue until {agreed_until:time}, because of an appointment\n{/}"
         TIME_LINE("notified    ", "told_at")
-        "{?attempts}  attempts     {attempts}, the last: {last_attempt_result}; {attempts_apart} towards unreachable"
-        "{?apart_until}, the next from {apart_until:time}{/}\n{/}"
+        "{?attempts}  attempts     {attempts} (last: {last_attempt_result}); counted towards unreachable: {attempts_apart}{?apart_until}; the next counts from {apart_until:time}{/}\n{/}"
         "{?state=open}" TIME_LINE("paused until", "paused_until") "{/}"
         TIME_LINE("contacted   ", "contacted_at")
         "{?resolve_by}  resolve by   {resolve_by:time}" RESOLVE_MOVED "\n{/}"
         TIME_LINE("closed      ", "closed_at")
         TIME_LINE("erased      ", "forgotten_at")
         "{?outcome}  outcome      {outcome}{?cause}, cause {cause}{/}"
-        "{?outcome_questioned}; in question, as a commitment was declined: closedloopctl amend {number}{/}\n{/}"
-        "{?customer_confirmed=yes}  confirmed    the customer says that it is resolved\n{/}"
+        "{?outcome_questioned}; a commitment was declined, so confirm or correct it with closedloopctl amend {number}{/}\n{/}"
+        "{?customer_confirmed=yes}  confirmed    yes: the customer says that it is resolved\n{/}"
         "{?customer_confirmed=no}  confirmed    no: the customer says that it is not resolved\n{/}"
         "{*follow_ups}{?kind=help}  help         {who:person} was asked (event {event})\n{/}{?kind=commitment}  promised     {~}{what:log}: {who:person}, by {due_at:time} (event {event}){/}\n{/}"
         "{?kind=reply}  to answer    the customer has written (event {event}): {who:person}, by {due_at:time}\n{/}"
@@ -165,29 +164,29 @@ static const char CASE[] =
 static const char WHEN[] =
         "{*data}case {case}, deadline {window_ends_at:time}\n"
         "{?state=contacted}{?resolve_by}  resolve by   {resolve_by:time}" RESOLVE_MOVED "\n{/}{/}"
-        "{?awaits_alert}  the owner's alert is not accepted yet: times are as if it was accepted now\n{/}"
+        "{?awaits_alert}  the owner's alert has not been delivered yet; these times assume delivery now\n{/}"
         "{?is_paused}  paused by an attempt or appointment until {paused_until:time}\n{/}"
         "{*silence}  {~}held by silence {number} of {author:person} until {until:time}: {reason:log}{/}\n{/}"
-        "{?hands_over_at}  the case may be reassigned at {hands_over_at:time}; what follows then is not shown\n{/}"
+        "{?hands_over_at}  the case may be reassigned at {hands_over_at:time}; later steps are not shown\n{/}"
         "{?queued}  already queued\n{*queued}" STEP_LINE "{/}{/}"
         "{?steps}  each step waits for the recipient's working hours, unless marked any time\n"
         "{*steps}" STEP_LINE "{/}"
         "{;}  nothing{?queued} else{/}"
-        "{?state=closed}: the case is closed{/}{?state=contacted}: the customer has been reached{/}"
-        "{?state=open}{?mode=shadow}: a shadow case, nobody is notified{/}{?mode=unit}: a unit's case is not escalated{/}"
-                "{?mode=control}: a control case, nobody is notified{/}"
-                "{?mode=too-old}: the response was too old for an alert; it is listed for the catch-all{/}{/}"
+        " is scheduled{?state=closed}: the case is closed{/}{?state=contacted}: the customer has been reached{/}"
+        "{?state=open}{?mode=shadow}: nobody is notified of a shadow case{/}{?mode=unit}: a unit's case is not escalated{/}"
+                "{?mode=control}: nobody is notified of a control case{/}"
+                "{?mode=too-old}: the response was too old for an alert; it is listed for the catch-all owner{/}{/}"
         "\n{/}{/}";
 
 static const char EXPLAIN[] =
-        "{*data}case {case}: the working time of {owner}, in time zone {time_zone}\n"
+        "{*data}case {case}: working time of {owner} in time zone {time_zone}\n"
         "  day        time        counts    sum\n"
-        "{*lines}  {day:10} {times:11} {?what=work}{counts:>6} {sum:>6}{?clock_changes}  the clock was changed{/}{;}               "
+        "{*lines}  {day:10} {times:11} {?what=work}{counts:>6} {sum:>6}{?clock_changes}  the clocks changed{/}{;}               "
                 "{?what=closed}{?holiday}{holiday:name=38}{;}closed{/}{/}{?what=answered}the complaint was made{/}"
                 "{?what=told}the owner was notified{/}{?what=rung}{after}: {message}{/}{?what=notice}minimum notice ends: {after}{/}"
                 "{?what=paused}the escalation pause ends{/}{?what=reached}the customer was reached{/}{?what=now}now{/}{/}\n{/}"
-        "{?is_cut}  and so on\n{/}"
-        "Hours and holidays are today's. closedloopctl when {case} says what is sent when.\n{/}";
+        "{?is_cut}  (further days are not shown)\n{/}"
+        "This uses the current hours and holidays. closedloopctl when {case} shows the schedule.\n{/}";
 
 static const char PEOPLE[] =
         "{*data}id           name                 email                      manager\n"
@@ -204,33 +203,32 @@ static const char TERRITORIES[] =
 static const char AWAY[] =
         "{*data}{person:person=8} {first_day} to {last_day}, back {back}{?origin} ({origin}){/}\n"
         "{?has_times}         from {from:time} until {until:time}\n{/}         {~}{why:prose}{/}\n{/}"
-        "{?data}{;}no absence, now or to come\n{/}";
+        "{?data}{;}no current or upcoming absences\n{/}";
 
 /* ---- why -------------------------------------------------------------------------------------------------------- */
 
 #define STORED_FIELDS "{%fields}{?@!=unsplit-lists}    {@:20} {~}{?@=entered-by}{.:person}{;}{.}{/}{/}\n{/}{/}"
 #define ANSWER \
         "{?manual}complaint {response:log} (entered by staff){;}" \
-        "response {?response}{response:log}{;}without an id{/} (source {source}, {topic}/{partition} offset {offset}){/}"
-#define WAITS "waits for further parts until {settles_at:time}"
+        "response {?response}{response:log}{;}without an ID{/} (source {source}, {topic}/{partition} offset {offset}){/}"
+#define WAITS "waiting for further parts until {settles_at:time}"
 #define LOOKED_THROUGH \
-        "{looked_through} records since {?since_given}then{;}a week ago{/} were searched; --since TIME looks further back"
+        "Searched {looked_through:+record} {?since_given}since that time{;}from the last week{/}; use --since TIME to search further back"
 
 /* Of a case; of an answer, or of all that a customer gave. Where since_given is there, Kafka was asked, too. */
 static const char WHY[] =
         "{*data}{*reasons}{?who}{who}{?case}, {/}{/}{?case}case {case}{/}{?who|case}: {/}{reason:prose}\n"
         "{?advice}  {~}{advice}{/}\n{/}{?command}  {command}\n{/}{/}"
         "{?reasons}\n{;}{?trouble}No case was found, and Kafka could not be searched completely."
-        "{;}No such response has arrived: it is neither in a case nor among the searched Kafka records.{/}\n"
-        "  Try another spelling or an earlier --since. closedloopctl status shows refused\n"
-        "  webhooks and lost records; otherwise, look at the survey platform.\n\n{/}"
+        "{;}No such response was found, either in a case or in the Kafka records searched.{/}\n"
+        "  Try another spelling or an earlier --since. closedloopctl status shows rejected\n  webhooks and lost records. If there are none, check the survey platform.\n\n{/}"
         "{?unmapped}The match is in a field that the source does not map as name, email or phone.\n{/}"
-        "{?case}{*case}case {number}: rule {rule} decided, policy {policy.name} version {policy.version}, "
+        "{?case}{*case}case {number}: opened by rule {rule}, policy {policy.name} version {policy.version}, "
         "owner {owner:person}\n{/}{?choice}  first owner: {~}{choice:prose}{/}\n{/}" LINKED_LINES
         "{*responses}{~4}" ANSWER ", submitted {submitted_at:time}{?submitted!=given} ({submitted}){/}{/}\n"
-        "{?changes}  {changes:+change}{?withdrawn}, no longer needs a call{/}: current fields, rules as evaluated when it joined the case\n{/}"
+        "{?changes}  {changes:+change}{?withdrawn}, no longer needs a call{/}; the fields are current, and the rules are as evaluated when it joined the case\n{/}"
         "  fields\n" STORED_FIELDS
-        "{?trail.erased}  erased: what they wrote{?trail.erased=person}, who they are{/}, and what was tried\n{;}"
+        "{?trail.erased}  erased: the customer's comments{?trail.erased=person}, their identity{/} and the rule and route results\n{;}"
         "  rules\n" TRAIL("trail.rules", "{rule}", "{?note} [{note}]{/}")
         "  routes\n" ROUTES_TRAIL("trail.routes") "{/}{/}" PAGE
         "{?acts}actions\n{*acts}" EVENT_LINE "{/}{/}"
@@ -238,7 +236,7 @@ static const char WHY[] =
         "{?steps}next notifications\n{*steps}" BRIEF_STEP_LINE "{/}{/}"
 
         "{;}{*answers}{~4}" ANSWER ": {?settles_at}" WAITS "{;}{?changes}in case {case}, with {changes:+change}{;}"
-        "unhappy, in case {case}. Any duplicates with this id were ignored{/}{/}"
+        "flagged, in case {case}. Any duplicates with this ID were ignored{/}{/}"
         "{/}\n{/}"
         "{*cases}" CASE_LINE "{/}"
         "{*in_kafka}{~4}" ANSWER ": "
@@ -246,11 +244,11 @@ static const char WHY[] =
         "{;}{?settles_at}" WAITS
         "{;}{?repeated}{?is_earlier}an earlier version of the response{;}{?changes}another version of the response"
         "{;}an ignored duplicate of the response{/}{/}{?case} in case {case}{/}"
-        "{;}{?case}case {case}; closedloopctl why {case}"
-        "{;}today's configuration gives: {judged_today.becomes:prose}{/}{/}{/}{/}"
+        "{;}{?case}in case {case}; see closedloopctl why {case}"
+        "{;}with the current configuration: {judged_today.becomes:prose}{/}{/}{/}{/}"
         "{/}\n"
         "{?by_response}{*judged_today}{?reason}{;}" EXPLAINED "{/}{/}{/}{/}"
-        "{?since_given=yes,no}{~0}{?in_kafka|trouble}{;}None was found in Kafka. {/}{?more}And {more} more. {/}"
+        "{?since_given=yes,no}{~0}{?in_kafka|trouble}{;}Nothing was found in Kafka. {/}{?more}{more} more not shown. {/}"
         "{?trouble}{?looked_through}" LOOKED_THROUGH ". {/}The Kafka search is incomplete: {trouble}"
         "{;}" LOOKED_THROUGH "{/}{/}\n{/}{/}{/}";
 
@@ -259,8 +257,8 @@ static const char WHY[] =
 #define CASE_NOW "{?case.drill}[DRILL] {/}case {case.number} ({customer}) is {case.state}, owner {case.owner:person}"
 
 static const char OPENED[] =
-        "{*data}{?repeated}recorded before: {/}case {case.number} "
-        "{?repeated}is {case.state}{;}{?reopened}was reopened{;}{?joined}of this customer has the complaint added{;}was opened{/}{/}{/}"
+        "{*data}{?repeated}already recorded: {/}case {case.number} "
+        "{?repeated}is {case.state}{;}{?reopened}was reopened{;}{?joined}already exists for this customer, so the complaint was added to it{;}was opened{/}{/}{/}"
         ", owner {case.owner:person}{?case.state=open}, call by {case.window_ends_at:time}{/}\n"
         "{?case.customer}customer ID: {case.customer:log}\n{/}{/}";
 
@@ -269,39 +267,38 @@ static const char ACT[] =
         "{*data}{?to}{*cases}{number:>6} {result:10} {customer:log}{?overdue} (overdue){/}"
 "{?result=changed,refused}: {reason:prose}; its owner is {owner:person}{/}\n{/}"
 "{?only_planned}{planned:+case} would be{;}{reassigned:+case}{/} reassigned to {to:person}"
-"{?more}. There are more: repeat the command{/}"
+"{?more}. Repeat the command to reassign the rest{/}"
 
-"{;}{?done}{?repeated}recorded before: {/}" CASE_NOW
+"{;}{?done}{?repeated}already recorded: {/}" CASE_NOW
         "{?at}; recorded for {at:time}{/}{?due}; due {due:time}{/}"
-        "{?answered_again_at}: they have answered again since, at {answered_again_at:time}{/}"
-        "{?counts_as_attempt}: \"{counts_as_attempt}\" is an attempt by its policy (reached_by){/}"
-        "{?reopened}; it was reopened, as the customer can now be reached{/}"
-        "{?pauses=no}; escalation is not paused: the policy allows {pauses_used:+pause}{/}"
+        "{?answered_again_at}: the customer responded again at {answered_again_at:time}{/}"
+        "{?counts_as_attempt}: \"{counts_as_attempt}\" counts as an attempt under the case's policy (reached_by){/}"
+        "{?reopened}; the case was reopened because the customer can now be reached{/}"
+        "{?pauses=no}; escalation is not paused: the policy allows only {pauses_used:+pause}{/}"
         "{?next_at}; escalation resumes at {next_at:time}{/}"
         "{*stands_by}. This is due to event {event}, recorded by {caller}; --event {event} undoes that too{/}"
-        "{?can_undo}\nNot this customer? closedloopctl undo {case.number}{?by!=administrator} --by {by}{/}{/}"
+        "{?can_undo}\nWrong customer? Run closedloopctl undo {case.number}{?by!=administrator} --by {by}{/}{/}"
 
-        "{;}{?in_doubt}{reason}. Look at the case when the database is back, before you repeat the command"
-        "{;}{?put_off}not done: the database cannot be written to: {reason}. Nothing has changed; closedloopctl status says what "
-        "is wrong, and when it can be tried again"
-        "{;}not done: {reason:prose}{?case}. As it stands: " CASE_NOW "{/}"
+        "{;}{?in_doubt}{reason}. When the database is available again, check the case before you repeat the command"
+        "{;}{?put_off}not done: the database is not writable: {reason}. Nothing was changed. Check closedloopctl status, and try again when the database has recovered"
+        "{;}not done: {reason:prose}{?case}. Currently, " CASE_NOW "{/}"
         "{?can_reopen}. To reopen it: closedloopctl reopen {case.number} --note WHY{/}{/}{/}{/}{/}\n{/}";
 
 /* ---- silences, drills, signals ---------------------------------------------------------------------------------- */
 
 static const char SILENCES[] =
         "{?data}{*data}silence {silence}: {scope}{?customer} ({customer:log}){/}\n"
-        "  why       {~}{reason:log}{/}\n"
+        "  reason    {~}{reason:log}{/}\n"
         "  began     {began_at:time}, by {author:person}\n"
         "{?state=runs}  reminder  {remind_at:time}\n{/}"
         "  {?state=ending,over}ended{;}ends {/}     {until:time}{?changed_by}, set by {changed_by:person}{/}\n"
         "{?cases_held}  {?state=ending}releases{;}holds   {/}  {cases_held:+case}\n{/}{/}"
-        "{;}nothing is silenced\n{/}";
+        "{;}no active silences\n{/}";
 
 #define RATE_CHANGE \
         "{~}{verdict}. {text}{/}\n" \
         "{*periods}    {?#=1}before{;}after {/}    {rate_text} per 1,000 ({cases} of {responses} responses), {from} to {until}\n{/}" \
-        "{?low_text}    interval  {low_text} to {high_text} of the earlier rate (95 %)\n{/}"
+        "{?low_text}    interval  {low_text} to {high_text} of the earlier rate (95%)\n{/}"
 static const char IMPROVEMENT[] =
         "{*data}improvement {number}: {~}{title:log}{/}\n"
         "  state       {state}{?done_on} on {done_on}{/}{?is_overdue}, overdue{/}\n"
@@ -312,7 +309,7 @@ static const char IMPROVEMENT[] =
         "{*matching}  matching    {cases:+case} since {since}{?cost.text}, {cost.text} lost or at risk{/}\n{/}"
         "{*effect}  effect      " RATE_CHANGE "{?periods}{*other_units}  other units " RATE_CHANGE "{/}"
         "{?is_preliminary}Preliminary until 90 days after completion.\n{/}"
-        "A before-and-after comparison is no proof: other things may have changed too.\n{/}{/}{/}";
+        "A before-and-after comparison is not proof: other things may have changed too.\n{/}{/}{/}";
 
 static const char IMPROVEMENTS[] =
         "{?data}NUMBER  STATE    DUE         EFFECT   {<person=13}OWNER{/} TITLE\n"
@@ -326,12 +323,12 @@ static const char REVIEWS[] =
 
 static const char DRILLS[] =
         "{?data}{*data}{drill:>5} {began_at:time} {~}{?fault}FAILED: {fault:prose}"
-        "{;}{?told_at}passed: the alert of case {case} was accepted"
-        "{;}{?case}case {case} is open; its alert{;}on its way through Kafka; it{/} has until {until:time}{/}{/}{/}\n{/}"
-        "{;}there was no drill yet\n{/}";
+        "{;}{?told_at}passed: the alert for case {case} was delivered"
+        "{;}{?case}case {case} is open, waiting for its alert{;}waiting for the response from Kafka{/}; times out at {until:time}{/}{/}{/}\n{/}"
+        "{;}no drills have been run yet\n{/}";
 
 static const char SIGNALS[] =
-        "{?data}{*data}{kind} {name:log}, found {found}\n  {~}{words}{/}\n{/}{;}nothing is silent, and no unit has shifted\n{/}";
+        "{?data}{*data}{kind} {name:log}, found {found}\n  {~}{words}{/}\n{/}{;}no signals: nothing has gone silent, and no unit has changed unusually\n{/}";
 
 #define CELL(figure) "{?" figure ".text}{" figure ".text:>14}{;}             -{/}"
 #define GROUP_NAME "{<person=17}{?name}{?by=rep}{name:person=17}{;}{name:name=17}{/}{;}(none){/}{/}"
@@ -341,8 +338,8 @@ static const char REPORT[] =
         "{*all}{?contacted}{~0}contacted and not closed: {contacted} (resolution overdue: {unresolved}); contacted in the last 7 days: "
         "{contacted_week}, 7 to 29 days ago: {contacted_month}, earlier: {contacted_older}{/}\n{/}{/}"
         "{?is_restricted}figures by account count only the cases that this reader can read in full, with each account's whole value\n{/}"
-        "{?unvalued_losses}lost without a known value, and so in no sum: {unvalued_losses:+case}\n{/}"
-        "{?untold}not counted: {untold:+case} of units in which nobody is notified\n{/}\n"
+        "{?unvalued_losses}lost with no known value, so not included in the totals: {unvalued_losses:+case}\n{/}"
+        "{?untold}not counted: {untold:+case} in units where nobody is notified\n{/}\n"
         "{<46}{/}      n  95% interval\n"
         "{*definitions}{?is_hidden}{;}{?key=in_time_own,working_wait,kept_confirmed}{title}\n{<31}{/}{;}{title:31}{/}"
         "{*figure}{?text}{text:>15}{;}{?is_enough}  not yet known{;}not enough data{/}{/} {n:>6}"
@@ -351,7 +348,7 @@ static const char REPORT[] =
         "{?groups}\n{<person=17}{by}{/}  cases       on time   median wait     recovered          kept{?by=account}  lost or at risk{?all.lost_earlier.n}  lost earlier{/}{/}\n"
         "{*groups}" GROUP_NAME "{cases:>7}"
         "{?by=rep}" CELL("in_time_own") CELL("working_wait") "{;}" CELL("in_time") CELL("wait") "{/}"
-        CELL("recovery") CELL("kept") "{?by=account}   " CELL("cost") "{?all.lost_earlier.n}" CELL("lost_earlier") "{/}{/}\n{/}{?by=rep}excluding delays outside the rep's control; waits in working hours\n{/}{/}"
+        CELL("recovery") CELL("kept") "{?by=account}   " CELL("cost") "{?all.lost_earlier.n}" CELL("lost_earlier") "{/}{/}\n{/}{?by=rep}Delays outside the rep's control are excluded. Waits are in working hours.\n{/}{/}"
         "{?all.unresolved|all.answered.n}\nResolutions\n{<person=17}{by}{/}   overdue   median time{?all.answered.n}     confirmed    reply rate said no{/}\n"
         "{*groups}" GROUP_NAME "{unresolved:>10}" CELL("resolution")
         "{?all.answered.n}" CELL("recovery_confirmed") CELL("answered") "{noes:>8}{/}\n{/}{/}"
@@ -374,7 +371,7 @@ static const char SCORES[] =
         SCORE_CELL("csat") SCORE_CELL("ces") "\n{/}{/}{/}";
 
 static const char TOPICS[] =
-        "{*data}{?from}{from} to {;}until {/}{until}: {comments:+comment}, {unmatched} in no topic\n"
+        "{*data}{?from}{from} to {;}until {/}{until}: {comments:+comment}, {unmatched} without a topic\n"
         "{?topics}\n{<25}topic{/}comments{?from}  previous period{/}\n"
         "{*topics}{<25}{label}{/}{count:>8}{?from}{previous:>17}{/}\n{/}{/}{/}";
 
@@ -386,11 +383,11 @@ static const char PILOT[] =
         "{*data}{from} to {until}\n{*units}{?name}{name}{;}(none){/}: {words}{?since} since {since}{/}\n{/}" CAUTIONS "\n"
         "{*figures}{title}: {words}{?finding=too-early,same}{?difference.range} ({difference.range}){/}{/}\n"
         SIDES("live") SIDES("control") SIDES("shadow") "{/}"
-        "{*roi}\nafter its cost: {words}{?finding=too-early}{?net.range} ({net.range}){/}{/}\n"
+        "{*roi}\nnet of costs: {words}{?finding=too-early}{?net.range} ({net.range}){/}{/}\n"
         "{?gain.range}  kept in the live units {kept.text:>18}\n  less kept anyway       {anyway.text:>18}\n"
         "  margin on the rest     {gain.text:>18}\n{?won.text}  won, only in the range {won.text:>18}\n{/}{/}"
         "{?cost.text}  cost of the calls      {cost.text:>18}\n{/}"
-        "{*break_even}{?text}  it pays if {text} of {n} customers stayed because of it{?stayed.text}; about {stayed.text} did{/}\n{/}{/}{/}"
+        "{*break_even}{?text}  it breaks even if {text} of {n} customers stayed because of the calls{?stayed.text}; about {stayed.text} did{/}\n{/}{/}{/}"
         "{?outlook}  {outlook}\n{/}\n{*method}{~0}{.}{/}\n{/}{/}";
 
 static const char BASELINE[] =
@@ -402,16 +399,16 @@ static const char BASELINE[] =
         "{%.}{?@!=name,customers}{?text}{text:>13}{;}            -{/}{/}{/}\n{/}{/}";
 
 static const char CHART[] =
-        "{*data}{?points_missing}no limit yet: it takes {points_missing:+more point}"
-        "{;}usually {usual}% are unhappy; sigma z is {sigma_z}{/}\n"
-        "from       to       responses unhappy      %  limit\n"
+        "{*data}{?points_missing}no control limit yet: it needs {points_missing:+more point}"
+        "{;}usually {usual}% are dissatisfied; sigma z is {sigma_z}{/}\n"
+        "from       to       responses flagged      %  limit\n"
         "{*points}{from} {to} {answers:>7} {unhappy:>7} {percent:>6} {limit:>6}{?above}  ABOVE{/}\n{/}\n"
-        "{*charts}{unit}, {plot.title}: {?has_line}usually {usually}, {beyond:+point} beyond ({kind}){;}too early to say{/}\n{/}"
+        "{*charts}{unit}, {plot.title}: {?has_line}usually {usually}, {beyond:+point} beyond the limit ({kind}){;}too early to say{/}\n{/}"
         "{*shifts}case {case}, {from} to {to}{?cause}, {cause}{/}\n" SHIFT_LINES "{/}{/}";
 
 /* ---- a customer ------------------------------------------------------------------------------------------------- */
 
-#define FORGOTTEN_BEFORE "{?forgotten_before_at}An erasure was requested before, at {forgotten_before_at:time}.\n{/}"
+#define FORGOTTEN_BEFORE "{?forgotten_before_at}An earlier erasure was requested at {forgotten_before_at:time}.\n{/}"
 #define SUBJECT "{?customer}customer {customer:log}{;}the customer without an ID{/}"
 #define OTHER_MATCHES \
         "{*other_matches}  {~4}{?customer}--customer {customer:log}{;}--case {*case_numbers}{.}{/}{/}  ({?name}{name:log}; {/}" \
@@ -420,15 +417,14 @@ static const char CHART[] =
         "{?other_dead_letters}  {~4}--exact --customer TEXT  (their name, phone number or shared address is in dead letter " \
         "{*other_dead_letters}{.}{,}{/}){/}\n{/}"
 #define AMBIGUOUS(done) \
-        "{~0}Nothing was " done ": \"{customer:log}\" is no stored customer ID, and does not identify one person for " \
-        "certain. Repeat the command for each match that is this person:{/}\n" OTHER_MATCHES \
+        "{~0}Nothing was " done ": \"{customer:log}\" is not a stored customer ID and may match more than one person. Repeat the command for each match that is this person:{/}\n" OTHER_MATCHES \
         "{~0}If it is the ID of a customer who is not listed, add --exact.{/}\n"
-#define SHARED_ID "{?is_shared}{~0}This ID has more than one name or email address, so it may cover several people, or have been corrected.{/}\n{/}"
+#define SHARED_ID "{?is_shared}{~0}This ID has more than one name or email address, so it may belong to several people, or the details may have been corrected.{/}\n{/}"
 #define PLACE "{topic}/{partition} offset {offset}"
 
 static const char EXPORT[] =
         "{*data}{?is_ambiguous}" AMBIGUOUS("exported") "{;}"
-        "What is stored about " SUBJECT ", {at:time}\n" FORGOTTEN_BEFORE SHARED_ID
+        "Data stored about " SUBJECT ", {at:time}\n" FORGOTTEN_BEFORE SHARED_ID
         "{?cases|beside|dead_letters}{;}Nothing was found.\n{/}"
         "{?other_matches|other_dead_letters}\nNot included, but possibly the same person\n" OTHER_MATCHES "{/}"
         "{*cases}\n{*case}case {number}: {state}{?outcome}, {outcome}{/}{?cause}, cause {cause}{/}, owner {owner:person}\n{/}"
@@ -441,122 +437,117 @@ static const char EXPORT[] =
         "messages\n{*deliveries}" DELIVERY_LINE "{/}{/}"
         "{*beside}\n{what}\n{%row}    {@:20} {~}{.}{/}\n{/}{/}"
         "{*dead_letters}\ndead letter {dead_letter} (" PLACE ")\n"
-        "    {?is_theirs}{value}{;}has their id in it, but may be somebody else's: see v_dead_letter{/}\n{/}{/}{/}";
+        "    {?is_theirs}{value}{;}contains their ID, but may belong to somebody else; see v_dead_letter{/}\n{/}{/}{/}";
 
 static const char FORGET[] =
         "{*data}{?is_ambiguous}" AMBIGUOUS("erased") "{;}"
-        "{~0}{?only_planned}Nothing has changed: this is what erasing " SUBJECT " would do."
-        "{;}{?cases|beside|dead_letters}{?customer}Customer {customer:log}{;}The customer without an ID{/} is erased"
-        "{;}Nothing was found for {customer:log}, so nothing was erased. The request is recorded{/}"
+        "{~0}{?only_planned}Nothing was changed. This is what erasing " SUBJECT " would do."
+        "{;}{?cases|beside|dead_letters}{?customer}Customer {customer:log}{;}The customer without an ID{/} was erased"
+        "{;}Nothing was found for {customer:log}, so nothing was erased. The request was recorded{/}"
         ": {at:time}, requested by {by:log}.{/}{/}\n" FORGOTTEN_BEFORE SHARED_ID
-        "{?is_in_files}{~0}NOT FINISHED: a backup is under way, or the database cannot be written to. Erasure finishes automatically; "
-        "keep this report, and repeat the command to confirm.{/}\n{/}"
-        "{?cases|beside|dead_letters}\nErased here\n{;}{?only_planned}\nNothing is stored under this id.\n{/}{/}"
+        "{?is_in_files}{~0}NOT FINISHED: a backup is running, or the database is not writable. The erasure will finish automatically. Keep this report, and repeat the command to confirm.{/}\n{/}"
+        "{?cases|beside|dead_letters}\nErased here\n{;}{?only_planned}\nNothing is stored under this ID.\n{/}{/}"
         "{?cases}  cases         {~}{*cases}number {case.number}{?case.is_anonymous} with ID {case.id}{/}"
         "{?case.state!=closed} ({case.state} until now){/}{,}{/}: "
-        "who the customer is{/}\n"
+        "the customer's identity{/}\n"
         "  responses     {~}{answers}: {*fields}{name}{,}{/}{/}\n{/}"
         "{?notes}  notes         {notes}\n{/}"
-        "{?unsent}  messages      {unsent} that waited to be sent\n{/}"
+        "{?unsent}  messages      {unsent} not yet sent\n{/}"
         "{*cases}{*task_holders}  open task     {~}a commitment or appointment of {.} in case {case.number}; "
         "please tell them{/}\n{/}{/}"
         "{?dead_letters}  dead letters  {~}{*dead_letters}number {dead_letter}{,}{/}{/}\n{/}"
-        "{*beside}{?is_first}{?is_personal}  besides       {~}{what}{/}\n{/}{/}{/}"
-        "{?other_matches|other_dead_letters}\nNOT ERASED, but possibly the same person; if so, repeat the command with\n" OTHER_MATCHES "{/}"
+        "{*beside}{?is_first}{?is_personal}  other data    {~}{what}{/}\n{/}{/}{/}"
+        "{?other_matches|other_dead_letters}\nNOT ERASED, but possibly the same person. If so, repeat the command with:\n" OTHER_MATCHES "{/}"
         "\nKept here\n"
         "{?cases}  statistics    scores, times, territory, owner, outcome\n{/}"
         "{?kept_fields}  fields        {~}{*kept_fields}{name}{,}{/}{/}\n{/}"
-        "{*beside}{?row.kind=unsubscribed,stopped,bounced}  a hash        of an address that gets no messages ({row.kind})\n{/}{/}"
+        "{*beside}{?row.kind=unsubscribed,stopped,bounced}  a hash        of an address that must not receive messages ({row.kind})\n{/}{/}"
         "  a marker      {~}to reject earlier responses with this ID if they are read again{/}\n"
-        "  mentions      {~}in comments, notes and the sender lines of mail in other cases were not searched for{/}\n"
+        "  mentions      {~}in other cases' comments, notes and email senders; these were not searched{/}\n"
         "{?elsewhere.sync_channels}\nErased through sync\n{*elsewhere.sync_channels}  channel       {~}{.}: blanking "
         "{?only_planned}would be{;}is{/} queued; closedloopctl deliveries --case NUMBER shows when it is accepted{/}\n{/}{/}"
-        "\nElsewhere, for others to remove\n"
+        "\nCopies to remove in other systems\n"
         "{*cases}{*responses}{?topic!=" MANUAL_TOPIC "}  Kafka         " PLACE ", response {response:log}\n{/}{/}{/}"
         "{*beside}{?row.topic}  Kafka         {row.topic}/{row.partition} offset {row.record_offset}\n{/}{/}"
         "{*dead_letters}  Kafka         {~}" PLACE "{?elsewhere.dead_letter_topic}, and its copy in "
         "{elsewhere.dead_letter_topic}{/}{/}\n{/}"
         "{*elsewhere}  Kafka         {~}{*topics}{.}{,}{/}: responses that were never stored here, and earlier versions of "
-        "edited ones; closedloopctl why --customer ID --since TIME finds those with the ID{/}\n"
-        "{*platforms}  platform      {.}: their responses there\n{/}"
+        "edited ones; closedloopctl why --customer ID --since TIME finds them{/}\n"
+        "{*platforms}  platform      {.}: the customer's responses\n{/}"
         "{?events_topic}{*cases}  Kafka         {events_topic}, key {case.id}\n{/}{/}"
         "{?cases}{?acts_topic}  Kafka         {acts_topic}: actions on these cases\n{/}{/}"
         "{*messages}  messages      {count} to {name:prose}\n{/}"
         "{?cases}{?digest_readers}  digests       {~}to {*digest_readers}{.}{,}{/}, which may name or quote the customer{/}\n{/}{/}"
-        "{?cases}{?inbox}  mailbox       {inbox}: replies to these\n{/}{/}"
+        "{?cases}{?inbox}  mailbox       {inbox}: replies to these messages\n{/}{/}"
         "{?postgresql}  PostgreSQL    {~}the old rows stay in its files until VACUUM FULL, and in its write-ahead log and "
-        "the archives of that as long as these are kept{/}\n{/}"
+        "WAL archives for as long as those are kept{/}\n{/}"
         "{*copies}  copy          {.}\n{/}"
         "{*backups}  backup        {.}\n{/}"
-        "  backups       {~}all made until now{?last_backup}, such as {last_backup}{/}; a restore on this machine "
+        "  backups       {~}all existing ones{?last_backup}, such as {last_backup}{/}; a restore on this machine "
         "repeats the erasure{/}\n{/}{/}{/}";
 
 /* ---- Kafka and configuration ------------------------------------------------------------------------------------ */
 
 static const char DEAD_LETTERS[] =
-        "{?data.left}dead letter {data.left} is left as it is; closedloopctl replay {data.left} still reprocesses it\n"
+        "{?data.left}dead letter {data.left} was dismissed; you can still reprocess it with closedloopctl replay {data.left}\n"
         "{;}{?data}{*data}{dead_letter:>7} {recorded_at:time} {topic}/{partition} offset {offset}, {bytes} bytes: {reason:log} "
         "({state})\n{/}"
-        "{;}every record could be read\n{/}{/}";
+        "{;}no dead letters\n{/}{/}";
 
 /* Of a source; or dead letters. */
 static const char PARTITION[] = "{*data}partition {partition} of \"{topic}\" resumes at offset {to}\n"
-                                "{?skipped>0}{skipped} records are skipped and recorded as a gap\n{/}{/}";
-static const char CLOCK_TRUST[] = "{?data.was_in_doubt}the clock is trusted, held reminders and escalations resume"
-                                  "{;}the clock is not in doubt, nothing is held{/}\n"
-                                  "steps that a wrong clock has put off are rescheduled\n";
-static const char DELIVERIES[] = "{?data}{*data}" DELIVERY_LINE "{/}{;}no such messages\n{/}";
+                                "{?skipped>0}{skipped:+record} skipped and recorded as a gap\n{/}{/}";
+static const char CLOCK_TRUST[] = "{?data.was_in_doubt}The clock is now trusted. Held reminders and escalations resume."
+                                  "{;}The clock was already trusted, so nothing was held.{/}\n"
+                                  "Any steps that an incorrect clock postponed are rescheduled.\n";
+static const char DELIVERIES[] = "{?data}{*data}" DELIVERY_LINE "{/}{;}no matching messages\n{/}";
 
 static const char REPLAY[] =
-        "{*data}{?source}{read} read again: {satisfied} satisfied, {unjudgeable} cannot be classified, {unreadable} cannot be read, "
-        "{unhappy} unhappy.\n"
-        "Unhappy: {known} known already, {opened} opened a case, {joined} joined one, {without_customer} without customer"
-        "{?growing}, {growing} parts of multi-part responses{/}.\n"
-        "{?too_old}{too_old} of the new cases are older than max_age: they are listed for staff, but have no alert or escalation.\n{/}"
+        "{*data}{?source}{read} read again: {satisfied} satisfied, {unjudgeable} unclassified, {unreadable} unreadable, {unhappy} flagged.\nFlagged: {known} already known, {opened} opened a case, {joined} joined one, {without_customer} without a customer ID"
+        "{?growing}, {growing:+part} of multi-part responses{/}.\n"
+        "{?too_old}New cases older than max_age: {too_old}. These are listed for staff, but trigger no alert or escalation.\n{/}"
 
-        "{;}{found} found: {replayed} replayed, {flagged} of them need a call; {unreadable} still unreadable"
-        "{?without_source}; {without_source} of topics that no source reads{/}"
-        "{?deadly}; {deadly} would still kill the service, and stay set aside{/}"
+        "{;}{found} found: {replayed} replayed, {flagged} of them flagged; {unreadable} still unreadable"
+        "{?without_source}; {without_source} from topics that no source reads{/}"
+        "{?deadly}; {deadly} skipped because of the risk of another crash{/}"
         "{?refused}; {refused:+action} still refused: {refusal:log}{/}\n{/}{/}";
 
 static const char AUDIT[] =
         "{*data}{?outcomes}{records:+record} since {since:time}{?responses=$records}{;}, containing {responses:+item}{/}\n"
         "{%outcomes}{?.}{.:>8} {@}\n{/}{/}"
-        "{?outcomes.rule_changed}{~}rule_changed: today's rules flag these responses, but earlier rules did not. "
-        "closedloopctl replay alerts for them.{/}\n{/}"
+        "{?outcomes.rule_changed}{~}rule_changed: the current rules flag these responses, but the earlier rules did not. To send their alerts, run closedloopctl replay.{/}\n{/}"
         "{?outcomes.before_start}{~}before_start: these responses precede source.start, so they were never read. "
-        "To alert for them, use --since TIME --repair.{/}\n{/}"
+        "To send their alerts, use --since TIME --repair.{/}\n{/}"
         "{*expired}{~2}Source \"{source}\", partition {partition}{?held_from}: Kafka holds nothing before {held_from:time} "
-        "(offset {first_offset}); the period up to then was not checked"
-        "{;}{?first_offset>0}: Kafka has deleted all records{;} is empty{/}, so no record was checked{/}.{/}\n{/}"
+        "(offset {first_offset}), so the earlier period was not checked"
+        "{;}{?first_offset>0}: Kafka has deleted all records{;} is empty{/}, so no records were checked{/}.{/}\n{/}"
         "{?missing}\nsource       partition    offset reason         response\n"
         "{*missing}{?#>100}{;}{source:12} {partition:>9} {offset:>9} {reason:14} {response_id:log}{?case} (case {case}){/}\n{/}{/}"
         "{?missing>100}(the first 100; --json lists up to 10,000)\n{/}"
-        "{*reasons}{~2}{reason} ({count}): {cause}. To do: {remedy}.{/}\n{/}{/}"
+        "{*reasons}{~2}{reason} ({count}): {cause}. {remedy}.{/}\n{/}{/}"
         "{*sources}{?warning}{~2}WARNING, source \"{source}\": {warning}. If this is intended, use --dismiss.{/}\n{/}"
         "{?unnotified}{~2}WARNING, source \"{source}\": {unnotified:prose}. See closedloopctl when NUMBER.{/}\n{/}"
         "{?note}{~2}Note, source \"{source}\": {note}. No action is needed if this is intended.{/}\n{/}"
         "{?error}{~2}INCOMPLETE, source \"{source}\": {error}{/}\n{/}"
         "{?clean}{?open_findings}{~2}Source \"{source}\" still has {open_findings:+finding} outside these records. If Kafka "
         "no longer holds them, use --dismiss.{/}\n{/}{/}{/}"
-        "{?repair}{repaired:+response} repaired.\n{?outcomes.too_old}{~2}In this period, {outcomes.too_old:+response} came too late to alert "
-        "(source.max_age); the catch-all gets them on a daily list.{/}\n{/}{/}"
-        "{?expired_unread}{~2}LOST: {expired_unread:+record} expired unread (see v_gap). Send them again, then use --dismiss.{/}\n{/}"
-        "{?outcomes.missing}MISSING: {outcomes.missing:+flagged response} {?repair}could not be repaired{;}reached nobody{/}.\n{/}"
-        "{?clean}{?has_warnings}Customers may have been missed: see the warnings"
-        "{;}Nothing is missing{?expired} in what Kafka still holds{/}{/}.\n{/}"
+        "{?repair}{repaired:+response} repaired.\n{?outcomes.too_old}{~2}In this period, {outcomes.too_old:+response} arrived too late for an alert (source.max_age). The catch-all owner gets a daily list of such responses.{/}\n{/}{/}"
+        "{?expired_unread}{~2}LOST: {expired_unread:+record} expired unread (see v_gap). Resend the lost records, then use --dismiss.{/}\n{/}"
+        "{?outcomes.missing}MISSING: {outcomes.missing:+flagged response} {?repair}could not be repaired{;}triggered no alert{/}.\n{/}"
+        "{?clean}{?has_warnings}Customers may have been missed; see the warnings above"
+        "{;}Nothing is missing{?expired} among the records that Kafka still holds{/}{/}.\n{/}"
         "{;}{dismissed:+finding} dismissed.\n{/}{/}";
 
 /* Of one message, or of several. */
 static const char MAP_TEST[] =
         "{?data.source}{*data}{?reason}cannot be read: {reason}{?limit}; {limit}{/}{*id_at}{?#=1} at {;} or {/}{.}{/}\n" NEAR_KEYS "{;}" EXPLAINED "{/}{/}"
 
-        "{;}{*data}{?reason}{<20}(message {#}){/} cannot be read: {reason}{?limit}; {limit}{/}"
+        "{;}{*data}{?reason}{<20}(record {#}){/} cannot be read: {reason}{?limit}; {limit}{/}"
         "{;}{id:20} {verdict:16} {~}{becomes:prose}{*routes}{?decided} (route {route}{?name}, {name}{/}){/}{/}{/}{/}\n{/}"
         /* A wrong path is missing from every message, so the first stands for all. */
-        "{*data}{?#=1}{?near}\n{~4}paths are missing from the first message{?fields}:{*fields}{?why}{?near} {name}{/}{/}{/}{/}{/}\n"
+        "{*data}{?#=1}{?near}\n{~4}paths missing from the first record{?fields}:{*fields}{?why}{?near} {name}{/}{/}{/}{/}{/}\n"
         NEAR_KEYS "\n{/}{/}{/}"
-        "{data:+message}:{*about.verdicts}{?#>1},{/} {count} {verdict}{/}"
+        "{data:+record}:{*about.verdicts}{?#>1},{/} {count} {verdict}{/}"
         "{?about.unreadable}{?about.verdicts},{/} {about.unreadable} cannot be read{/}\n{/}";
 
 static const char STORY[] =
@@ -574,7 +565,7 @@ static const char STORY[] =
 
 static const char TEST[] =
         "{*data}{*stories}{?passed}ok    {;}FAILS {/}{file}"
-        "{?passes_strictly_with} (write \"{passes_strictly_with}\" in it, so that no earlier change can excuse a failure){/}\n"
+        "{?passes_strictly_with} (write \"{passes_strictly_with}\" in it to check it strictly against this release){/}\n"
         "{?words}{words}\n{/}"
         "{*outdated}warning: {.}\n{/}{/}"
         "{?stories}{passed} passed, {failed} failed{;}there are no scenario tests in stories.d{/}\n{/}";
@@ -582,10 +573,10 @@ static const char TEST[] =
 #define EFFECT_LINE(title, key) \
         "{?running." key "|planned." key "}  {<34}" title "{/}{running." key ":>9}{planned." key ":>9}\n{/}"
 #define EFFECT \
-        "\n{?responses}{<36}{responses:+response} of the last {days} days{/}  running  planned\n" \
+        "\n{?responses}{<36}{responses:+response}, last {days} days{/}  running  planned\n" \
         "  {<34}flagged{/}{running.flagged:>9}{planned.flagged:>9}\n" \
         EFFECT_LINE("  no case: no customer ID", "anonymous") EFFECT_LINE("  no alert: shadow or too old", "silent") \
-        EFFECT_LINE("  alert also goes to inform", "informed") \
+        EFFECT_LINE("  copy sent to others (inform)", "informed") \
         EFFECT_LINE("unreadable or unclassified", "unclassified") EFFECT_LINE("  matched by a review rule", "reviews") \
         "{*simulation}{%totals}{?@=cases,alerts,reminders,escalated,messages}" \
                 "  {<34}simulated {title}{/}{old:>9}{value:>9}\n{/}{/}" \
@@ -594,9 +585,9 @@ static const char TEST[] =
         "{?simulation_error}  {~}not simulated: {simulation_error}{/}\n{/}" \
         "{?no_longer_flagged}{no_longer_flagged:+response} would NO LONGER be flagged.\n{/}" \
         "{?newly_flagged}{newly_flagged:+response} would newly be flagged.\n{/}" \
-        "{?reclassified}{reclassified:+response} would get another severity or policy.\n{/}" \
+        "{?reclassified}{reclassified:+response} would get a different severity or policy.\n{/}" \
         "{?rerouted}{~2}{rerouted:+response} would be routed differently: {*moves}{responses} from {from:person} to {to:person}{,}{/}.{/}\n{/}" \
-        "{;}{?error}{;}Kafka has no responses of the last {days} days to try this on.\n{/}{/}" \
+        "{;}{?error}{;}Kafka has no responses from the last {days} days to test this change with.\n{/}{/}" \
         "{?error}{~0}{?responses}Not all{;}No{/} recent responses were compared: {error}{/}\n{/}" \
         "{?decoded_differently}{~0}The comparison reads and decodes records with the running settings; closedloopctl " \
         "rehearse uses the new ones.{/}\n{/}\n"
@@ -604,13 +595,13 @@ static const char TEST[] =
 static const char RELOAD[] =
         "{*data}{?words}{words:prose}\n{/}{?changes}{?end=loaded}{changes:prose}\n{;}{?only_planned}{changes:prose}\n{/}{/}{/}"
         "{*effect}" EFFECT "{/}"
-        "{?only_planned}{?change.is_large}A change this large suggests a file that was cut off or sorted wrongly.\n{/}{/}"
+        "{?only_planned}{?change.is_large}A change this large can mean a truncated or wrongly sorted file.\n{/}{/}"
         "{?end=loaded}configuration loaded{/}"
         "{?end=waits}accepted: the configuration becomes active when every instance has it{/}"
         "{?end=planned}{?changes}Plan: {change.edits:+edit}, not applied. To apply: closedloopctl reload{?change.needs_yes} --yes{/}"
                 "{;}{?restart_needed}Nothing to reload, but a restart is needed.{;}No changes: the files match the running configuration.{/}{/}{/}"
-        "{?end=refused}refused: keeping the previous configuration{/}"
-        "{?end=later}not now: keeping the previous configuration{/}\n{/}";
+        "{?end=refused}rejected: keeping the previous configuration{/}"
+        "{?end=later}not reloaded; try again later{/}\n{/}";
 
 /* ---- status ----------------------------------------------------------------------------------------------------- */
 
@@ -623,7 +614,7 @@ static const char RELOAD[] =
         "{?since}  since      {since}\n{/}" \
         "{*waiting}  waiting    {~}{messages:+message}{?and_more} or more{/}, the oldest due at {since}" \
         "{?fell_over}. {fell_over} timed out here, so the recipient's next channel or manager was tried too. Retries continue on this channel.{/}{/}\n" \
-        "{?next_at}  next       {~}at {next_at}, the oldest {?next_channel}also goes to {reader:person} via \"{next_channel}\"" \
+        "{?next_at}  next       {~}at {next_at}, the oldest message {?next_channel}also goes to {reader:person} via \"{next_channel}\"" \
         "{;}times out (channel.patience). {reader:person} has no other channel, " \
         "so if it is an owner's alert, their manager is notified{/}{/}\n{/}{/}" \
         "  why        {~}{cause}{/}\n" \
@@ -641,7 +632,7 @@ static const char STATUS[] =
         "{*restore}{~13}RESTORED     {at}: {words}{/}\n{/}"
         "{~13}closedloopd  {version}, up {uptime_seconds:clock}, {records_read:+record} read{/}\n"
         "{~13}config       {?configuration}{configuration}, {/}loaded at {configuration_loaded_at}"
-        "{?last_reload_successful}{;}; the last reload was refused{/}{/}\n"
+        "{?last_reload_successful}{;}; the last reload was rejected{/}{/}\n"
         "{?restart_needed}{~13}restart      needed to apply {*restart_needed}{.}{,}{/}{/}\n{/}"
         "{*instances}{~13}instance     {name}{?is_this} (this one){/}: {version}, last seen at {seen_at}, config {files}"
         "{?differs} (NOT ACTIVE){/}{?state.clock}; its clock is {state.clock}{/}{/}\n"
@@ -661,7 +652,7 @@ static const char STATUS[] =
         "{*cases}{~13}cases        {open} open ({overdue} overdue), {contacted} contacted, {closed} closed{/}\n"
         "{/}"
         "{*webhooks}{~13}webhook      source \"{source}\": {accepted} accepted{?accepted}, the last at {accepted_at}{/}"
-        "{?refused}; {refused} REFUSED, the last at {refused_at} ({reason}){/}{/}\n{/}"
+        "{?refused}; {refused} REJECTED, the last at {refused_at} ({reason}){/}{/}\n{/}"
         "{*polls}{~13}poll         source \"{source}\": {produced:+record} written to Kafka; "
         "{?polled_at}last complete poll at {polled_at}{;}no complete poll yet{/}{?error}; FAILING, see above{/}"
         "{?retry_at}; paused until {retry_at} at the platform's request{/}{/}\n{/}"
@@ -670,7 +661,7 @@ static const char STATUS[] =
         "{?ignored}; {ignored:+ignored record}{/}{/}\n"
         "{?flagged}{~13}  flagged    {opened} opened a case{?joined}, {joined} joined one{/}{?too_old}, {too_old} too old{/}"
         "{?anonymous}, {anonymous} anonymous{/}{?duplicate}, {duplicate:+duplicate}{/}{?updated}, {updated:+update}{/}; "
-        "{delivered:+notification} reached a person{/}\n{/}{/}"
+        "{delivered:+notification} delivered{/}\n{/}{/}"
         "{*audit}{~13}audit        {?audited_at}last completed at {audited_at}{;}none yet; it runs every six hours{/}"
         "{?missing}; {missing} MISSING{/}{?running}; an audit is running{;}{?due}; an audit is due{/}{/}"
         "{*sources}{?error}; the last audit of \"{source}\" was incomplete{/}{/}{/}\n{/}"
@@ -687,18 +678,18 @@ static const char STATUS[] =
         "{*unknown_owners}{~13}owners       source \"{source}\": {words}{/}\n{/}"
         "{*unknown_territories}{~13}territories  source \"{source}\": {words}{/}\n{/}"
         "{*outbox}{~13}messages     {pending} queued, {on_their_way} in flight"
-        "{?failed}; {failed} failed, see closedloopctl deliveries --failed{/}{/}\n{/}{/}";
+        "{?failed}; {failed} failed (see closedloopctl deliveries --failed){/}{/}\n{/}{/}";
 
 static const char DOCTOR[] =
         "{*data}{*findings}{~8}{<7}{?level=fault}FAULT{;}{level}{/}{/} {check}: {words:prose}{/}\n"
         "{?advice}        -> {~}{advice}{/}\n{/}{/}\n"
-        "{?faults|warnings}{faults:+fault}, {warnings:+warning}.{;}Nothing is wrong.{/}\n{/}";
+        "{?faults|warnings}{faults:+fault}, {warnings:+warning}.{;}No problems found.{/}\n{/}";
 
 /* ---- the others ------------------------------------------------------------------------------------------------- */
 
-static const char SYNC[] = "{*data}sending {?case}case {case}{;}{?all}all cases{;}the cases that are not closed{/}{/}; "
+static const char SYNC[] = "{*data}sending {?case}case {case}{;}{?all}all cases{;}all cases that are not closed{/}{/}; "
                            "closedloopctl deliveries shows the results\n{/}";
-static const char RETRY[] = "{*data}{?delivery}delivery {delivery} is tried again now{;}{queued:+notification} queued again"
+static const char RETRY[] = "{*data}{?delivery}retrying delivery {delivery} now{;}{queued:+notification} queued again"
                             "{?skipped}; {skipped} skipped as no longer needed{/}{/}\n{/}";
 static const char CLUSTER_ACCEPT[] = "Kafka cluster accepted; closedloopctl status shows the progress\n";
 static const char NOTIFY_TEST[] =
@@ -706,7 +697,7 @@ static const char NOTIFY_TEST[] =
 static const char DIGEST[] = "{*data}{title}\n{scope}\n" DIGEST_TEXT("{~0}", "{/}\n") "{/}";
 static const char DIGEST_SEND[] = "digest {data.digest} is on its way to {data.reader:person}\n";
 static const char DRILL[] = "drill {data.drill} is on its way; closedloopctl drills shows its progress\n";
-static const char BACKUP[] = "{*data}{?made}made and checked: {words}{;}no backup was made: {words}{/}\n{/}";
+static const char BACKUP[] = "{*data}{?made}backup made and verified: {words}{;}no backup was made: {words}{/}\n{/}";
 
 #define BURDEN "{per_week.text:>9}{most:>9}{stood_in:>9}{reminders:>11}{escalations:>10}{off_hours:>9}\n"
 #define SCORE_VALUES(key, title) "{?" key "}  {<18}" title "{/}{~}{*" key "}{value:log} ({count_text}){,}{/}{/}\n{/}"
@@ -716,7 +707,7 @@ static const char ASSESS[] =
         "{*figures}{title:18}{text:>12}  {note}\n{/}{?change}{score_name}: {change}.\n{/}"
         "{?top_units}\n{<30}Unit{/}dissatisfied   share{score_name:>7}\n{/}"
         "{*top_units}{<30}{name:name=28}{/}{count_text:>12}{share_text:>8}{score_text:>7}\n{/}"
-        "{?comments}\nTopics of {comments:+comment} by the dissatisfied:\n{/}{*topics}{count_text:>8}  {name}{?word} (most often “{word}”){/}\n{/}"
+        "{?comments}\nTopics of {comments:+comment} from dissatisfied customers:\n{/}{*topics}{count_text:>8}  {name}{?word} (most often “{word}”){/}\n{/}"
         "{?unmatched}{unmatched_text:>8}  in none of the topics\n{/}"
         "\n{*workload}{~0}Calling everyone within 24 hours would mean {calls:+call} of {minutes} minutes each (--minutes).{?rate_note} {rate_note}{/}{/}\n{/}"
         "{?pilot_advice}{~0}{pilot_advice}{/}\n{;}{*pilot}{~0}To detect a {gain}-point rise in retention, a pilot needs {customers_text} dissatisfied customers"
@@ -729,18 +720,17 @@ static const char ASSESS[] =
         "{?guesses}\nGuesses:\n{/}{*guesses}  {~}{text} (--{option}){/}\n{/}"
         "{?left_out}\nNot included:\n{;}{?unused_columns}\nNot included:\n{/}{/}{*left_out}  {~}{text}{?option} (--{option}){/}{/}\n{/}"
         "{?unused_columns}  {~}Unused columns: {*unused_columns}“{.}”{,}{/}.{/}\n{/}"
-        "\nWith --html, this is one page with charts, quotes and the method.\n{/}";
+        "\nUse --html for a one-page report with charts, quotes and the method.\n{/}";
 
 static const char REHEARSE[] =
         "{*data}{from} to {until}{?begins_later} (no earlier response was found){/}; nothing was sent\n"
         "{*answers}{~0}{read:+response}; flagged: {flagged}{?joined}; joined an existing case: {joined}{/}"
         "{?repeated}; repeated: {repeated}{/}{?anonymous}; anonymous: {anonymous}{/}"
         "{?too_old}; too old to alert: {too_old}{/}{?unjudgeable}; could not be classified: {unjudgeable}{/}"
-        "{?unreadable}; unreadable: {unreadable}{/}{?undated}; left out, without a readable id or time: {undated}{/}{/}{/}\n"
-        "{*answers}{?shadow}{~0}Left out: {shadow} of {flagged}, whose routes are shadow or control. To see their load, "
-        "rehearse a copy in which these are live.{/}\n{/}{/}"
+        "{?unreadable}; unreadable: {unreadable}{/}{?undated}; left out, without a readable ID or time: {undated}{/}{/}{/}\n"
+        "{*answers}{?shadow}{~0}Left out: {shadow} of {flagged}, whose routes are shadow or control. To include them, simulate a copy of the configuration in which these routes are live.{/}\n{/}{/}"
         "{~0}Assumed: {assumed.react}% of the alerts, reminders and requests for help lead to a call within {assumed.within}, "
-        "and every call reaches the customer (--react, --within). A case is {assumed.minutes} minutes of work (--minutes).{/}\n\n"
+        "and every call reaches the customer (--react, --within). Each case takes {assumed.minutes} minutes of work (--minutes).{/}\n\n"
         "{?is_compared}{<28}{/}         new         old   difference\n{/}"
         "{%totals}{title:28}{?text}{text:>12}{;}           -{/}"
         "{?is_compared}{?old_text}{old_text:>12}{;}           -{/}{?change}{change:>13}{/}{/}\n{/}"
@@ -766,8 +756,8 @@ static const char MODEL_TRAIN[] =
         "{;}Without scores (--score), every flagged comment counts as one more case.{/}{/}\n{/}{/}";
 
 static const char MIGRATE_STORE[] =
-        "{*data}{?tables}table                 rows  digest, the same in both\n{*tables}{table:14}{rows:>12}  {digest}\n{/}\n"
-        "{~0}{?to}All data is in \"{to}\" now. Set store.sqlite to this file on one machine. Do not start an instance on PostgreSQL again"
-        "{;}All data is in PostgreSQL now. The SQLite file still holds customer data: remove it once the service works. Do not start "
-        "closedloopd on that file again{/}: people would be notified twice.{/}\n"
+        "{*data}{?tables}table                 rows  checksum (identical in both)\n{*tables}{table:14}{rows:>12}  {digest}\n{/}\n"
+        "{~0}{?to}All data is now in \"{to}\". Set store.sqlite to this file on one machine. Do not start an instance on PostgreSQL again"
+        "{;}All data is now in PostgreSQL. The SQLite file still holds customer data, so remove it once the service is working. Do not start "
+        "closedloopd on that file again{/}, or people will be notified twice.{/}\n"
         "{;}The tables and views are up to date.\n{/}{/}";

@@ -86,7 +86,7 @@ bool command_line_read(Request *q, const Text *words, size_t count)
                 q->warning = arena_join(q->arena, TEXT("warning: "), fault, TEXT("; it is ignored"));
         else if (repeated.data && !q->error)
                 q->warning =
-                        arena_textf(q->arena, "warning: --" TEXT_F " is given more than once; the first value is used",
+                        arena_textf(q->arena, "warning: --" TEXT_F " was given more than once; the first value is used",
                                     TEXT_ARG(repeated));
         return q->error == 0;
 }

@@ -151,9 +151,9 @@ static void peer_dismiss(ControlExchange *x)
 {
         x->io = sd_event_source_disable_unref(x->io);
         refuse(x->fd,
-               TEXT("{\"exit\":75,\"reason\":\"the database has not responded for 5 seconds: closedloopctl status says "
-                    "more. The request may still be executed; an action with a --key is applied once, however "
-                    "often it is repeated\",\"data\":null}\n"));
+               TEXT("{\"exit\":75,\"reason\":\"the database has not responded for 5 seconds; see closedloopctl "
+                    "status. The request may still be executed. An action with a --key is safe to "
+                    "repeat\",\"data\":null}\n"));
         x->fd = -1;
 }
 
@@ -293,12 +293,12 @@ static void peer_take(Control *control, int fd)
 {
         uid_t user;
         if (!peer_may(control, fd, &user))
-                refuse(fd, TEXT("{\"exit\":77,\"reason\":\"you may not use this socket: it is open to root and to the "
-                                "members of control.group. To admit the group " PEER_GROUP ", add this line to "
+                refuse(fd, TEXT("{\"exit\":77,\"reason\":\"permission denied: only root and members of "
+                                "control.group may use this socket. To allow the group " PEER_GROUP ", add this line to "
                                 "closedloopd.conf and restart the service:\\n  control = { group = \\\"" PEER_GROUP
                                 "\\\"; };\",\"data\":null}\n"));
         else if (control->exchange_count >= EXCHANGES_MAX)
-                refuse(fd, TEXT("{\"exit\":75,\"reason\":\"too many requests are waiting for a reply (limit: 64): "
+                refuse(fd, TEXT("{\"exit\":75,\"reason\":\"too many requests are waiting for a reply (limit: 64); "
                                 "try again "
                                 "later\",\"data\":null}\n"));
         else

@@ -81,7 +81,7 @@ static void answer_run(Request *q, Session *session, WallTime now)
         const MessageReply *r = &d->reply;
         if (outbox_reply(session, message_reply_receipt_case(r), r->person->id, REPLIES_BY_MAIL, d->answer_key,
                          text_from(r->said), now) < 0)
-                (void)request_fail(q, ERROR_IO, "the database could not be written to");
+                (void)request_fail(q, ERROR_IO, "could not write to the database");
 }
 
 static bool has_address(const Person *person, Text address)
@@ -106,7 +106,7 @@ static void bounce_run(Request *q, Session *session, WallTime now)
                                 .status = m->status,
                                 .address = m->failed_recipient };
         if (outbox_bounce(session, &bounce, now) < 0)
-                (void)request_fail(q, ERROR_IO, "the database could not be written to");
+                (void)request_fail(q, ERROR_IO, "could not write to the database");
 }
 
 static void receipt_run(Request *q, Session *session, WallTime now UNUSED)
@@ -117,13 +117,13 @@ static void receipt_run(Request *q, Session *session, WallTime now UNUSED)
         memcpy(addresses, d->mail.to, count * sizeof(*addresses));
         addresses[count++] = d->mail.in_reply_to;
         if (digest_opened(session, d->sender->id, addresses, count, q->arena) < 0)
-                (void)request_fail(q, ERROR_IO, "the database could not be written to");
+                (void)request_fail(q, ERROR_IO, "could not write to the database");
 }
 
 static void ignored_log(const Letter *d, const char *reason)
 {
         notice_log(NOTICE_MAIL_IGNORED, (NoticeAbout){ .case_number = d->addressee.case_number },
-                   "%s from " TEXT_F ": %s", d->mail.is_spam_report ? "spam report" : d->mail.is_report ? "bounce" : "mail",
+                   "%s from " TEXT_F ": %s", d->mail.is_spam_report ? "spam report" : d->mail.is_report ? "bounce" : "email",
                    TEXT_ARG(d->addressee.is_customer ? TEXT("the customer") : d->sender ? d->sender->id : TEXT("a sender who is not in people.csv")), reason);
 }
 
@@ -141,7 +141,7 @@ static void unmatched_run(Request *q, Session *session, WallTime now)
 {
         const Letter *d = q->userdata;
         if ((d->sender && !d->mail.is_report ? unmatched_answer(d, session, now) : unmatched_mail_count(session, now)) < 0)
-                (void)request_fail(q, ERROR_IO, "the database could not be written to");
+                (void)request_fail(q, ERROR_IO, "could not write to the database");
 }
 
 /* Unless it is a bounce, it stays in the mailbox. Staff get an answer; operators are notified of other senders. */
@@ -160,7 +160,7 @@ static void spam_report_run(Request *q, Session *session, WallTime now)
 {
         const Letter *d = q->userdata;
         if (customer_spam_report(session, d->addressee.case_number, d->addressee.sequence, now) < 0)
-                (void)request_fail(q, ERROR_IO, "the database could not be written to");
+                (void)request_fail(q, ERROR_IO, "could not write to the database");
 }
 
 /* Tells the addressee, never the sender, that nothing was recorded. At most once an hour for each reason, which ends a
@@ -212,7 +212,7 @@ static void refusal_run(Request *q, Session *session, WallTime now)
 {
         const Letter *d = q->userdata;
         if (customer_mail_refusal_report(session, d->addressee.case_number, now) < 0)
-                (void)request_fail(q, ERROR_IO, "the database could not be written to");
+                (void)request_fail(q, ERROR_IO, "could not write to the database");
 }
 
 static void on_customer_note(void *userdata, Act *act)
@@ -306,15 +306,15 @@ static void on_addressee(Request *q)
         } else if (d->mail.is_spam_report && to->is_customer) {
                 letter_work(d, spam_report_run);
         } else if (d->mail.is_spam_report) {
-                letter_unmatched(d, "it names no message to a customer");
+                letter_unmatched(d, "it does not refer to a message sent to a customer");
         } else if (to->is_outdated && d->sender && !d->mail.is_report) {
-                ignored_log(d, "its reply address is from before a restore, or damaged");
+                ignored_log(d, "its reply address is invalid or predates a restore");
                 d->fate = MAIL_TAKEN_IN_PART;
                 d->reply.person = d->sender;
                 d->reply.said = message_reply_outdated(&d->reply);
                 letter_work(d, answer_run);
         } else if (to->is_outdated && !d->mail.is_report && d->config->customers.channel) {
-                ignored_log(d, "its reply address is from before a restore, or damaged");
+                ignored_log(d, "its reply address is invalid or predates a restore");
                 d->fate = MAIL_REFUSED;
                 letter_work(d, refusal_run);
         } else if (!to->person) {
@@ -330,7 +330,7 @@ static void on_addressee(Request *q)
                 ignored_log(d, "it has no valid reply address");
                 letter_refuse(d, PHRASE("your email was not recorded because it was not sent to the case's reply address; please reply to this message"));
         } else if (!has_address(to->person, d->mail.from)) {
-                ignored_log(d, "the notification went to another address");
+                ignored_log(d, "the notification was sent to a different address");
                 letter_refuse(d, PHRASE("a reply from %address% was not recorded; please reply to this message from the address it was sent to"));
         } else {
                 message_reply_find(&d->reply);
@@ -364,7 +364,7 @@ static void letter_take(MailDoor *door, Text bytes, WallTime arrived_at, MailDon
                 request_init(&d->q, door->backend, arena, on_addressee, d);
                 request_query(&d->q, addressee_run);
         } else {
-                notice_debug("inbox: skipped an automatic message");
+                notice_debug("inbox: skipped an automatic reply");
                 mail_end(d, true);
         }
 }

@@ -36,7 +36,7 @@ struct Mailbox {
 };
 
 static const char *const FAULTS[MAIL_FAULT_MAX] = {
-        [MAIL_FAULT_UNREACHABLE] = "the mailbox for replies cannot be reached",
+        [MAIL_FAULT_UNREACHABLE] = "the inbox cannot be reached",
         [MAIL_FAULT_LOGIN] = "the mail server rejected the inbox login",
         [MAIL_FAULT_REFUSED] = "the inbox folder cannot be opened or updated",
 };
@@ -102,7 +102,7 @@ static void mailbox_tell(Mailbox *m)
                 notice_log_plain(NOTICE_INBOX_AGAIN, ABOUT_NOTHING);
         }
         if (r->broken > 0)
-                notice_log(NOTICE_MAIL_BROKEN, ABOUT_NOTHING, "UID %u, after %d tries", r->broken, MAIL_TRIES_MAX);
+                notice_log(NOTICE_MAIL_BROKEN, ABOUT_NOTHING, "UID %u, after %d attempts", r->broken, MAIL_TRIES_MAX);
         m->fault = r->fault;
 }
 

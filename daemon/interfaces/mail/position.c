@@ -23,7 +23,7 @@ static void position_save(Request *q, Session *session, WallTime now)
         if (r >= 0)
                 r = txn_number_set(&tx, NEXT_KEY, p->value.next);
         if (cluster_end(&tx, r) < 0)
-                (void)request_fail(q, ERROR_IO, "the database could not be written to");
+                (void)request_fail(q, ERROR_IO, "could not write to the database");
 }
 
 static void on_load_or_save_done(Request *q)

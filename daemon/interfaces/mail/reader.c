@@ -92,7 +92,8 @@ static bool folder_select(MailReader *r, Arena *arena)
         if (!a.is_ok)
                 return reader_refused(r, &a);
         if (text_starts(a.why, TEXT("[READ-ONLY]")))
-                return session_fail(&r->session, MAIL_FAULT_REFUSED, TEXT("mails there cannot be marked as read"));
+                return session_fail(&r->session, MAIL_FAULT_REFUSED, TEXT("emails in this folder cannot be marked "
+                                                                          "as read"));
         r->uid_next = 0;
         while (imap_next(&a.lines, &line)) {
                 validity = imap_validity(line.words) ?: validity;

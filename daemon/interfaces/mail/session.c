@@ -126,7 +126,8 @@ static Text login_error(const ImapSession *s, const OAuthClient *oauth, Arena *a
         if (!oauth)
                 return line.len > 0 ? line : TEXT("login denied");
         Text reply = text_is(tag, "+") ? base64_read(line, arena) : line;
-        return arena_textf(arena, "token of oauth client " TEXT_F " rejected (check its scope and inbox.user): " TEXT_F,
+        return arena_textf(arena, "the token of OAuth client " TEXT_F " was rejected (check its scope and "
+                                                                      "inbox.user): " TEXT_F,
                            TEXT_ARG(oauth->name), TEXT_ARG(reply));
 }
 

@@ -113,7 +113,7 @@ static void on_ready(void *userdata, WebRequest *r)
 {
         const Backend *backend = userdata;
         const bool is_ready = committer_takes_acts(backend->committer);
-        web_answer(r, is_ready ? 200 : 503, WEB_PLAIN, is_ready ? TEXT("ok\n") : TEXT("not now\n"), NULL);
+        web_answer(r, is_ready ? 200 : 503, WEB_PLAIN, is_ready ? TEXT("ok\n") : TEXT("temporarily unavailable\n"), NULL);
 }
 
 /* For `closedloopctl doctor`. The ID is no secret: it is in the source of every event. */

@@ -100,12 +100,13 @@ static const char *headers_fault(const WebExchange *r)
         size_t seen[SINGLE_MAX] = { 0 };
         for (const Header *h = r->headers; h < r->headers + r->header_count; h++) {
                 if (h->name.data[strcspn(h->name.data, " \t")] != '\0')
-                        return "a header's name has no space in it\n";
+                        return "a header name must not contain spaces\n";
                 for (Single i = 0; i < SINGLE_MAX; i++)
                         if (text_is_in_any_case(h->name, single[i]) && ++seen[i] > 1)
                                 return "a header that may occur only once is repeated\n";
         }
-        return seen[SINGLE_LENGTH] && seen[SINGLE_ENCODING] ? "a body has a length or an encoding\n" : NULL;
+        return seen[SINGLE_LENGTH] && seen[SINGLE_ENCODING] ? "a request must not have both Content-Length and "
+                                                              "Transfer-Encoding\n" : NULL;
 }
 
 typedef struct Reason {
@@ -131,7 +132,7 @@ static unsigned read_check(const WebExchange *r, const char **ret_words)
         bool has_length = length.data && !text_is(length, "0");
         if (!has_length && !web_header(&r->seen, MHD_HTTP_HEADER_TRANSFER_ENCODING).data)
                 return 0;
-        *ret_words = "a request has no body here\n";
+        *ret_words = "this request must not have a body\n";
         return MHD_HTTP_CONTENT_TOO_LARGE;
 }
 
@@ -144,7 +145,7 @@ bool web_has_type(const WebRequest *r, const char *wanted)
 
 const char *request_too_large(const WebExchange *r)
 {
-        return arena_textf(r->seen.arena, "the body is too large: %zu KiB at most\n", r->body_bytes_max / 1024).data;
+        return arena_textf(r->seen.arena, "the body is too large: the limit is %zu KiB\n", r->body_bytes_max / 1024).data;
 }
 
 /* Other encodings the library would read to the end of the connection. */
@@ -160,11 +161,11 @@ static unsigned post_check(const WebExchange *r, const char **ret_words)
                                    !web_header(&r->seen, MHD_HTTP_HEADER_EXPECT).data;
         const Reason reasons[] = {
                 { encoding.data && !text_is_in_any_case(encoding, "chunked"), MHD_HTTP_BAD_REQUEST,
-                  "a body's only encoding is chunked\n" },
+                  "the only supported transfer encoding is chunked\n" },
                 { text_is(web_header(&r->seen, "Sec-Fetch-Site"), "cross-site"), MHD_HTTP_FORBIDDEN,
-                  "the form is on a page of another site\n" },
+                  "the form was submitted from another site\n" },
                 { !r->route->body_limit && !web_has_type(&r->seen, type), MHD_HTTP_UNSUPPORTED_MEDIA_TYPE,
-                  arena_textf(r->seen.arena, "a body is of type %s\n", type).data },
+                  arena_textf(r->seen.arena, "the content type must be %s\n", type).data },
                 { length > (int64_t)r->body_bytes_max && !is_read_first, MHD_HTTP_CONTENT_TOO_LARGE,
                   request_too_large(r) },
         };
@@ -180,7 +181,7 @@ unsigned request_check(const WebExchange *r, const char *method, const char **re
                 { fault != NULL, MHD_HTTP_BAD_REQUEST, fault },
                 { !r->route, MHD_HTTP_NOT_FOUND, "there is no such page\n" },
                 { !reads && !(takes_posts && r->seen.is_post), MHD_HTTP_METHOD_NOT_ALLOWED,
-                  takes_posts ? "only GET, HEAD and POST\n" : "only GET and HEAD\n" },
+                  takes_posts ? "only GET, HEAD and POST are allowed\n" : "only GET and HEAD are allowed\n" },
         };
         unsigned status = reason_find(reasons, COUNT_OF(reasons), ret_words);
         if (status)

@@ -85,7 +85,7 @@ static const char *standard_webhook_check(const SourceWebhook *webhook, Text key
                 return WRONG_SIGNATURE;
         const int64_t here = now.us / SPAN_SECOND.us;
         if (seconds < here - TIMESTAMP_TOLERANCE_SECONDS || seconds > here + TIMESTAMP_TOLERANCE_SECONDS)
-                return "webhook-timestamp is more than 5 minutes off; check the clocks";
+                return "webhook-timestamp is off by more than 5 minutes; check the clocks";
         return NULL;
 }
 

@@ -308,7 +308,7 @@ static const WebRoute *route_find(const Web *web, Text path)
         return NULL;
 }
 
-#define TOO_LATE "This takes too long just now. Please try again in a minute.\n"
+#define TOO_LATE "This is taking too long. Please try again in a minute.\n"
 
 /* NULL: the store is behind, and more would only wait as well. */
 static WebExchange **waiting_place(Web *web)
@@ -336,7 +336,8 @@ static void request_begin(Web *web, WebExchange *r, const char *method)
         r->state = REQUEST_ACCEPTED;
         unsigned status = request_check(r, method, &words);
         if (guest_wait(client_of(r->connection), r).us > 0)
-                refuse(r, MHD_HTTP_TOO_MANY_REQUESTS, "too many requests from your address: 50 per second at most\n");
+                refuse(r, MHD_HTTP_TOO_MANY_REQUESTS, "too many requests from your address: the limit is 50 per "
+                                                      "second\n");
         else if (status)
                 refuse(r, status, words);
 }

@@ -27,7 +27,7 @@ static const char *const json_fault_texts[JSON_FAULT_MAX] = {
         [JSON_FAULT_TOO_DEEP] = "nested too deep",
         [JSON_FAULT_NOT_UTF8] = "not UTF-8",
         [JSON_FAULT_NOT_JSON] = "not JSON",
-        [JSON_FAULT_DUPLICATE_KEY] = "a key stands twice in one object",
+        [JSON_FAULT_DUPLICATE_KEY] = "an object has a duplicate key",
 };
 DEFINE_TEXT(JsonFault, json_fault)
 

@@ -46,7 +46,7 @@ int regex_compile(Arena *arena, Text pattern, bool ignores_case, const Regex **r
         uint32_t back_references = 0;
         (void)pcre2_pattern_info(compiled, PCRE2_INFO_BACKREFMAX, &back_references);
         if (back_references > 0) {
-                *reterr = (TextFault){ 0, TEXT("a back-reference is not allowed: it can take too long") };
+                *reterr = (TextFault){ 0, TEXT("back-references are not allowed because they can be too slow") };
                 return -EINVAL;
         }
         Regex *regex = arena_new_of(arena, Regex);

@@ -15,11 +15,11 @@ static Span drift(ClockReading from, ClockReading to)
 }
 
 static const char *const doubt_end_texts[DOUBT_END_MAX] = {
-        [DOUBT_SYNCHRONISED] = "it is synchronised",
-        [DOUBT_TRUSTED] = "an operator says that it is right",
-        [DOUBT_BACK] = "it is back where it was",
-        [DOUBT_HELD_LONG_ENOUGH] = "it has not changed for the longest time that escalation may be paused",
-        [DOUBT_ELSEWHERE] = "another instance has ended the doubt",
+        [DOUBT_SYNCHRONISED] = "it has been synchronised",
+        [DOUBT_TRUSTED] = "an operator has confirmed it",
+        [DOUBT_BACK] = "it has been corrected",
+        [DOUBT_HELD_LONG_ENOUGH] = "it has been stable for clock.hold",
+        [DOUBT_ELSEWHERE] = "another instance has confirmed it",
 };
 DEFINE_TEXT(DoubtEnd, doubt_end)
 

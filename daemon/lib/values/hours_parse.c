@@ -52,8 +52,8 @@ static bool read_day(HoursReader *r, int *ret)
         r->rest = text_from_offset(r->rest, word.len);
         (void)text_scan(&r->rest, ".");
         return *ret >= 0 || fault_set(r, word.data,
-                                      word.len > 0 ? "unknown day; days are Mo Tu We Th Fr Sa Su"
-                                                   : "expected a day, as in Mo or Mo-Fr");
+                                      word.len > 0 ? "unknown day; use Mo Tu We Th Fr Sa Su"
+                                                   : "expected a day, such as Mo or Mo-Fr");
 }
 
 /* Parses a day or a range of days, and sets their bits in *days. Bit 0 is Monday. */
@@ -80,9 +80,9 @@ static bool read_time(HoursReader *r, bool is_end, TimeOfDay *ret)
         if (!time_of_day_take(&r->rest, ret))
                 return fault_set(r, start, "expected a time such as 08:00");
         if (ret->hour == 24 && !is_end)
-                return fault_set(r, start, "24:00 can only end a day; a day starts at 00:00");
+                return fault_set(r, start, "24:00 is valid only as an end time; a day starts at 00:00");
         if (ret->minute > 59 || ret->hour * 60 + ret->minute > 1440)
-                return fault_set(r, start, "there is no such time of day; times are 00:00 to 24:00");
+                return fault_set(r, start, "invalid time of day; times range from 00:00 to 24:00");
         return true;
 }
 
@@ -109,7 +109,7 @@ static bool read_span(HoursReader *r, DaySpan *ret)
         if (!read_time(r, false, &from))
                 return false;
         if (!take_token(r, RANGE))
-                return fault_set(r, r->rest.data, "expected '-' and the time at which it ends, as in 08:00-12:00");
+                return fault_set(r, r->rest.data, "expected '-' and an end time, as in 08:00-12:00");
         bool has_leading_zero = start[0] == '0' || text_starts(r->rest, TEXT("0"));
         if (!read_time(r, true, &until))
                 return false;
@@ -117,7 +117,7 @@ static bool read_span(HoursReader *r, DaySpan *ret)
                 return fault_set(r, r->rest.data, "expected a space or a comma after the time");
         const bool is_clock_stated = has_leading_zero || from.has_meridiem || until.has_meridiem;
         if (!is_clock_stated && from.hour < 5 && until.hour < 10)
-                return fault_set(r, start, "morning or afternoon? Write 01:00-05:00 or 13:00-17:00");
+                return fault_set(r, start, "ambiguous time; write 01:00-05:00 or 13:00-17:00");
         *ret = span_from_times(from, until, has_leading_zero);
         /* Only a span from 15:00 or later to 12:00 or earlier runs overnight. Someone who writes 09:00-05:00 means
          * five in the afternoon, and gets an error. */
@@ -125,7 +125,8 @@ static bool read_span(HoursReader *r, DaySpan *ret)
                 ret->until_minute += 1440;
         if (ret->until_minute <= ret->from_minute)
                 return fault_set(r, start,
-                                 "the end is not after the start; a night begins from 15:00 on and ends by 12:00, as "
+                                 "the end must be after the start; an overnight range must start at 15:00 or later "
+                                 "and end by 12:00, as "
                                  "in 22:00-06:00");
         return true;
 }
@@ -137,15 +138,15 @@ static const char *day_insert_span(Hours *hours, int day, DaySpan span)
         DaySpan *spans = hours->spans[day];
         int count = hours->span_count[day], place = count;
         if (count == HOURS_SPANS_MAX)
-                return "more than 6 spans on one day";
+                return "more than 6 time ranges on one day";
         for (int i = 0; i < count; i++)
                 if (span.from_minute <= spans[i].until_minute && spans[i].from_minute <= span.until_minute)
-                        return "touches or overlaps another span of the same day";
+                        return "touches or overlaps another time range on the same day";
         int eve = (day + 6) % 7, morrow = (day + 1) % 7;
         if ((hours->span_count[eve] > 0 &&
              hours->spans[eve][hours->span_count[eve] - 1].until_minute > span.from_minute + 1440) ||
             (hours->span_count[morrow] > 0 && span.until_minute > hours->spans[morrow][0].from_minute + 1440))
-                return "a night reaches into the hours of the next day";
+                return "an overnight range overlaps the next day's hours";
         for (; place > 0 && spans[place - 1].from_minute > span.from_minute; place--)
                 spans[place] = spans[place - 1];
         spans[place] = span;
@@ -239,7 +240,7 @@ static bool read_week_in_any_language(HoursReader *r, Hours *ret)
                         continue;
                 if (is_read && memcmp(hours.spans, ret->spans, sizeof(hours.spans)) != 0)
                         return fault_set(r, text.data,
-                                         "the day names differ between languages; use Mo Tu We Th Fr Sa Su");
+                                         "these day names are ambiguous between languages; use Mo Tu We Th Fr Sa Su");
                 *ret = hours;
                 is_read = true;
         }

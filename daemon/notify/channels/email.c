@@ -27,13 +27,13 @@ enum {
 static const char *email_refusal(const Delivery *d)
 {
         if (!d->about->reader)
-                return "a mail needs a person to go to";
+                return "an email needs a person as its recipient";
         if (text_is_empty(d->about->reader->email))
-                return "this person has no mail address";
+                return "this person has no email address";
         if (!sink_mail_address_is_valid(d->about->reader->email))
-                return "this person's mail address is invalid";
+                return "this person's email address is invalid";
         if (!sink_mail_address_is_valid(d->about->channel->from_address))
-                return "the sender's mail address is invalid";
+                return "the sender's email address is invalid";
         return NULL;
 }
 
@@ -475,10 +475,10 @@ static void smtp_read(Loader *l, const Setting *group, Channel *channel)
         if (fault)
                 setting_error(l, smtp, "smtp %s", fault);
         else if (smtp && text_starts(smtp->text, TEXT("smtp://")) && text_ends(smtp->text, TEXT(":465")))
-                setting_warning(l, smtp, "port 465 speaks TLS from the start; write smtps:// with it");
+                setting_warning(l, smtp, "port 465 requires smtps://");
         else if (smtp && text_starts(smtp->text, TEXT("smtps://")) &&
                  (text_ends(smtp->text, TEXT(":587")) || text_ends(smtp->text, TEXT(":25"))))
-                setting_warning(l, smtp, "this port uses STARTTLS; use smtp:// with it");
+                setting_warning(l, smtp, "this port uses STARTTLS and requires smtp://");
         channel->url = setting_text(group, "smtp");
         channel->ehlo = setting_text(group, "ehlo");
         channel->envelope_from = setting_text(group, "envelope_from");
@@ -506,7 +506,7 @@ static void graph_read(Loader *l, const Setting *group, Channel *channel)
                         l, graph,
                         "graph must end with the mailbox: https://graph.microsoft.com/v1.0/users/loop@example.com");
         if (!setting_child(group, "oauth"))
-                setting_error(l, graph, "graph needs oauth, the name of an OAuth client");
+                setting_error(l, graph, "graph requires oauth, the name of an OAuth client");
         if (sink_mail_address_is_valid(mailbox))
                 channel->from_address = mailbox;
 }
@@ -522,7 +522,7 @@ static void email_check(Loader *l, Setting *group, Channel *channel)
         channel->needs_email = true;
         channel->is_smtp = !setting_get(group, "graph");
         if (!setting_child(group, "smtp") == !setting_child(group, "graph"))
-                setting_error(l, group, "an e-mail channel needs either smtp (smtp://host:587) or graph");
+                setting_error(l, group, "an email channel needs either smtp (smtp://host:587) or graph");
         if (channel->is_smtp)
                 smtp_read(l, group, channel);
         else
@@ -540,7 +540,8 @@ static void email_check(Loader *l, Setting *group, Channel *channel)
                         channel->from_address = channel->user;
         }
         if (!channel->from_address.data && !setting_child(group, "from"))
-                setting_error(l, group, "key \"from\" is missing (the sender: Name <address>, or an address)");
+                setting_error(l, group, "key \"from\" is missing; set it to the sender, as \"Name <address>\" or a "
+                                        "bare address");
         if (in_flight->is_default && (channel->user.data || !channel->is_smtp))
                 in_flight->integer = channel->in_flight = EXCHANGE_CONNECTIONS_MAX;
 }

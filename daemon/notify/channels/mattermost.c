@@ -31,14 +31,14 @@ static void mattermost_settings_read(Loader *l, Setting *group, Channel *channel
         channel->is_direct = setting_flag(group, "direct");
         if (channel->is_direct && channel->is_shared)
                 setting_error(l, group,
-                              "direct and shared exclude each other; use one channel for people and one for the room");
+                              "direct and shared cannot be combined; use one channel for people and one for the room");
 }
 
 static void mattermost_warn(const Config *config UNUSED, const Setting *group, const char *place, Buffer *b)
 {
         if (!setting_child(group, "direct"))
                 buffer_putf(b,
-                            "%s: the messages of several people go to one Mattermost channel; add direct = true for "
+                            "%s: several people's notifications go to one Mattermost channel; add direct = true for "
                             "direct messages\n",
                             place);
 }

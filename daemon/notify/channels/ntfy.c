@@ -22,10 +22,10 @@ static void ntfy_settings_read(Loader *l, Setting *group, Channel *channel)
         channel_url_read(l, group, channel);
         if (channel->url.len > url_origin(channel->url).len + 1)
                 setting_error(l, setting_child(group, "url"),
-                              "url must be the server alone, such as https://ntfy.sh; the topic is \"to\"");
+                              "url must name only the server, such as https://ntfy.sh; put the topic in \"to\"");
         if (channel->to.len > 64 || !text_is_word(channel->to, "-_"))
                 setting_error(l, setting_child(group, "to"),
-                              "to %s is not a valid topic: letters, digits, - and _, at most 64",
+                              "to %s is not a valid topic; use at most 64 letters, digits, - and _",
                               quoted(l, channel->to));
         channel_token_read(l, group, channel);
 }

@@ -27,7 +27,7 @@ static void pagerduty_settings_read(Loader *l, Setting *group, Channel *channel)
                 setting_error(l, setting_child(group, "url"),
                               "url must end in /v2/enqueue, such as https://events.pagerduty.com/v2/enqueue");
         if (!setting_child(group, "token"))
-                setting_error(l, group, "token is missing: the integration key of a PagerDuty service");
+                setting_error(l, group, "token is missing; set it to the integration key of a PagerDuty service");
         channel_token_read(l, group, channel);
         channel->is_bearer = false; /* the integration key goes in the body, not in a header */
 }

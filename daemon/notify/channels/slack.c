@@ -117,9 +117,9 @@ static void app_settings_read(Loader *l, Setting *group, Channel *channel)
         (void)secret_read(l, group, "signing_secret", &channel->signing_secret);
         (void)secret_read(l, group, "app_token", &channel->app_token);
         if (!setting_child(group, "token"))
-                setting_error(l, group, "token is missing: the bot token of the Slack app, xoxb-...");
+                setting_error(l, group, "token is missing; set it to the Slack app's bot token (xoxb-...)");
         if (channel->is_shared && !channel->to.data)
-                setting_error(l, group, "room is missing: a shared channel is a room, by its id such as C012AB3CD");
+                setting_error(l, group, "room is missing; a shared channel needs the room's ID, such as C012AB3CD");
         channel_token_read(l, group, channel);
         bool has_callback = channel->signing_secret.value.len > 0 && l->config->web.url.data;
         channel->has_buttons = !channel->to.data && (has_callback || setting_child(group, "app_token"));

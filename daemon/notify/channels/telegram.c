@@ -42,10 +42,10 @@ static void telegram_settings_read(Loader *l, Setting *group, Channel *channel)
         channel_url_read(l, group, channel);
         if (channel->url.data && !text_ends(channel->url, TEXT("/sendMessage")))
                 setting_error(l, setting_child(group, "url"),
-                              "url must be https://api.telegram.org/bot, the bot's token, and /sendMessage");
+                              "url must have the form https://api.telegram.org/botTOKEN/sendMessage");
         if (to.len > 64 || !text_is_word(to, "-_@"))
                 setting_error(l, setting_child(group, "to"),
-                              "to %s is not a valid chat: use its number, such as \"-1001234567890\", or @name",
+                              "to %s is not a valid chat; use its numeric ID, such as \"-1001234567890\", or @name",
                               quoted(l, to));
         bool is_person = to.data && strspn(to.data, "0123456789") == to.len; /* a group's chat ID is negative */
         channel->has_buttons = is_person && (!setting_child(group, "buttons") || setting_flag(group, "buttons"));

@@ -450,7 +450,7 @@ static void body_read(Loader *l, const Setting *group, Channel *channel)
                 return;
         }
         if (body->kind != BODY_JSON && !setting_child(group, "body"))
-                setting_error(l, type, "content_type applies to a custom body; key \"body\" is missing");
+                setting_error(l, type, "content_type applies only to a custom body, but key \"body\" is missing");
         while (other < channel && !(text_equal(other->body.file, body->file) && other->body.kind == body->kind &&
                                     other->body.is_of_case == body->is_of_case))
                 other++;
@@ -471,10 +471,10 @@ static void max_lengths_read(Loader *l, const Setting *group, Body *body)
                 if (name < BODY_NAMES_MAX && !s->is_bad)
                         lengths[name] = (int32_t)setting_integer(list, s->name.data);
                 else if (!s->is_bad && !l->is_incomplete[SECTION_SOURCE])
-                        setting_error(l, s, "max_length: a body has no variable %s", quoted(l, s->name));
+                        setting_error(l, s, "max_length: the body has no variable %s", quoted(l, s->name));
         }
         if (lengths && !setting_child(group, "body"))
-                setting_error(l, list, "max_length applies to a custom body; key \"body\" is missing");
+                setting_error(l, list, "max_length applies only to a custom body, but key \"body\" is missing");
         body->max_lengths = lengths;
 }
 
@@ -508,7 +508,8 @@ static void webhook_check(Loader *l, Setting *group, Channel *channel)
         channel->content_type = setting_text(group, "content_type");
         channel->is_sync = setting_flag(group, "sync");
         if (channel->is_sync && channel->is_shared)
-                setting_error(l, setting_child(group, "sync"), "sync sends customers' data, which a shared channel never gets");
+                setting_error(l, setting_child(group, "sync"), "sync cannot be used with a shared channel, because "
+                                                               "it sends customer data");
         body_read(l, group, channel);
         max_lengths_read(l, group, &channel->body);
         channel_url_read(l, group, channel);
@@ -521,14 +522,14 @@ static void webhook_check(Loader *l, Setting *group, Channel *channel)
         if (name_use(channel, BODY_READER_CHAT_NAME) == MUSTACHE_INSERTED)
                 channel->mentions = &READER_MENTION;
         if (!token && name_use(channel, BODY_TOKEN) != MUSTACHE_UNUSED)
-                setting_error(l, group, "token is missing, which its body or url names");
+                setting_error(l, group, "token is missing, but the body or url uses it");
         channel_headers_read(l, group, channel);
         channel->replies = reply_rules_read(l, group);
         if (!setting_child(group, "secret") && !setting_child(group, "body"))
-                setting_warning(l, group, "without secret its messages are not signed");
+                setting_warning(l, group, "without a secret, its requests are not signed");
         else if (secret && secret_read(l, group, "secret", &channel->secret) &&
                  !webhook_secret_is_good(channel->secret.value))
-                setting_error(l, secret, "secret must be \"whsec_\" and 24 to 64 bytes in base64");
+                setting_error(l, secret, "secret must be \"whsec_\" followed by 24 to 64 bytes in base64");
 }
 
 static void webhook_warn(const Config *config, const Setting *group, const char *place, Buffer *b)

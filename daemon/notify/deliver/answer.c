@@ -168,9 +168,9 @@ static Text timeout_words(const Reply *a, const Channel *channel, Arena *arena)
 static Text url_words(const Channel *channel, Arena *arena)
 {
         if (channel->is_smtp || !text_starts(channel->url, TEXT("http:")))
-                return arena_textf(arena, "the URL of channel \"" TEXT_F "\" cannot be used", TEXT_ARG(channel->name));
+                return arena_textf(arena, "the URL of channel \"" TEXT_F "\" is not valid", TEXT_ARG(channel->name));
         return arena_textf(arena,
-                           "only https is allowed; set plain_http = true in channel \"" TEXT_F "\" if http is meant",
+                           "only https is allowed; set plain_http = true in channel \"" TEXT_F "\" to allow http",
                            TEXT_ARG(channel->name));
 }
 
@@ -184,19 +184,19 @@ static Text connect_words(Text reason, Arena *arena)
 static Text no_tls_words(const Reply *a, const Channel *channel, Arena *arena)
 {
         if (a->status >= 400 && a->status < 500)
-                return arena_textf(arena, "%d the mail server cannot do TLS at the moment", a->status);
+                return arena_textf(arena, "%d TLS is temporarily unavailable on the mail server", a->status);
         return arena_textf(arena,
-                           "the mail server offers no TLS, which channel \"" TEXT_F
-                           "\" requires; set tls = \"opportunistic\" if this is meant",
+                           "the mail server does not offer TLS, which channel \"" TEXT_F
+                           "\" requires; set tls = \"opportunistic\" to allow unencrypted delivery",
                            TEXT_ARG(channel->name));
 }
 
 static Text login_advice(const Channel *channel, Arena *arena)
 {
         if (channel->oauth)
-                return arena_textf(arena, "check the scope and permissions of oauth \"" TEXT_F "\"",
+                return arena_textf(arena, "check the scope and permissions of OAuth client \"" TEXT_F "\"",
                                    TEXT_ARG(channel->oauth->name));
-        const char *options = channel->user.data          ? "user and password"
+        const char *options = channel->user.data          ? "the user and password"
                               : channel->token.value.data ? "the token"
                                                           : "the credentials";
         return arena_textf(arena, "check %s of channel \"" TEXT_F "\"", options, TEXT_ARG(channel->name));
@@ -205,7 +205,7 @@ static Text login_advice(const Channel *channel, Arena *arena)
 static Text login_words(const Reply *a, const Channel *channel, Arena *arena)
 {
         if (a->status >= 400 && a->status < 500)
-                return arena_textf(arena, "%d the mail server cannot check passwords at the moment", a->status);
+                return arena_textf(arena, "%d authentication is temporarily unavailable on the mail server", a->status);
         if (text_starts(a->line, TEXT("250"))) /* still the reply to EHLO */
                 return channel->oauth
                                ? TEXT("authentication failed: the mail server does not offer XOAUTH2")
@@ -225,7 +225,7 @@ static Text fault_words(const Reply *a, const Channel *channel, Arena *arena)
         case FAULT_PRIVATE:
                 return arena_textf(arena,
                                    "address " TEXT_F
-                                   " is private and not allowed; set private_network = true if this is meant",
+                                   " is private; set private_network = true to allow it",
                                    TEXT_ARG(reason));
         case FAULT_NAME:
                 return arena_textf(arena, "could not resolve the host name of channel \"" TEXT_F "\"",
@@ -274,10 +274,10 @@ static Text status_words(const Reply *a, const Channel *channel, Arena *arena, c
 {
         if (a->status >= 300 && a->status < 400)
                 return arena_textf(arena,
-                                   "HTTP %d: redirects are not followed; give channel \"" TEXT_F "\" the final URL",
+                                   "HTTP %d: redirects are not followed; set the url of channel \"" TEXT_F "\" to the final address",
                                    a->status, TEXT_ARG(channel->name));
         if (result->retry_after.us > 0 && result->kind == FATE_TEMPORARY)
-                return arena_textf(arena, "HTTP %d, asks to wait for %lld s", a->status,
+                return arena_textf(arena, "HTTP %d, retry after %lld s", a->status,
                                    (long long)result->retry_after.us / 1000000);
         Buffer b = buffer_in(arena);
         buffer_put_literal(&b, "HTTP ");
@@ -348,11 +348,12 @@ static Text http_judge(const Reply *a, const Channel *channel, Arena *arena, Fat
                 result->kind = FATE_TEMPORARY;
                 result->is_ambiguous = true;
                 result->is_page = false;
-                return arena_textf(arena, "HTTP %d with an HTML page, as from a sign-in proxy; if the system itself answers "
-                                          "so, accept it in the channel's replies", a->status);
+                return arena_textf(arena, "HTTP %d with an HTML page, possibly from a sign-in proxy; if this reply "
+                                          "is normal for the receiver, accept it in the channel's replies option", a->status);
         }
         if (result->is_page)
-                return arena_textf(arena, "HTTP %d; WARNING: with an HTML page, as from a sign-in proxy", a->status);
+                return arena_textf(arena, "HTTP %d; WARNING: the reply is an HTML page, possibly from a sign-in "
+                                          "proxy", a->status);
         if (result->kind == FATE_ACCEPTED)
                 return detail;
         Refusal refusal = refusal_of_http(a, channel, arena);
@@ -418,28 +419,28 @@ static const char *mail_words(Text line, Text *ret_code)
                 { "1.3", "the address is malformed" },
                 { "1.6", "the mailbox has moved" },
                 { "1.8", "the sender is unknown or blocked" },
-                { "1.10", "no such recipient, or the domain takes no mail" },
-                { "2.1", "the mailbox is switched off" },
+                { "1.10", "no such recipient, or the domain does not accept email" },
+                { "2.1", "the mailbox is disabled" },
                 { "2.2", "the mailbox is full" },
                 { "2.252", "not allowed to send as this address; check from and envelope_from" },
-                { "2.3", "larger than the mailbox takes" },
+                { "2.3", "the message is too large for the mailbox" },
                 { "3.1", "the mail server is full" },
-                { "3.2", "the mail server takes no mail now" },
-                { "3.4", "larger than the mail server takes" },
+                { "3.2", "the mail server is not accepting email" },
+                { "3.4", "the message is too large for the mail server" },
                 { "4.1", "no reply from the next host" },
                 { "4.5", "sending quota exceeded or server congested" },
-                { "4.7", "it was on its way for too long" },
-                { "7.1", "not allowed by the server's rules" },
+                { "4.7", "the delivery time has expired" },
+                { "7.1", "rejected by the server's policy" },
                 { "7.26", "not authenticated (SPF, DKIM)" },
         };
         static const char *const CLASSES[] = { "",
                                                "",
-                                               "about the mailbox",
-                                               "about the mail server",
-                                               "about the way to the mailbox",
-                                               "about the SMTP dialogue",
-                                               "about the content",
-                                               "about policy" };
+                                               "mailbox error",
+                                               "mail server error",
+                                               "network or routing error",
+                                               "SMTP protocol error",
+                                               "content error",
+                                               "policy error" };
         Text rest = text_from_offset(line, MIN_OF(line.len, (size_t)4));
         *ret_code = TEXT_NONE;
         (void)text_split(&rest, ' ', ret_code);

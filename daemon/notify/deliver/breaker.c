@@ -122,7 +122,7 @@ static void lane_deferred(Way *lane, WallTime now)
                 lane->fate = FATE_UNTRIED;
                 lane->was_blocking = false;
                 lane->failing_since = now;
-                way_describe(lane, TEXT("a recipient has more messages than the receiver takes"));
+                way_describe(lane, TEXT("more notifications are queued for a recipient than the receiver accepts"));
         }
         lane->has_retries = true;
 }

@@ -43,7 +43,7 @@ static int token_file_read(const OAuthClient *client, Arena *arena, OAuthToken *
         if (r < 0)
                 fault = strerrordesc_np(-r);
         else if (!token_is_well_formed(token))
-                fault = "it must hold one token on one line";
+                fault = "the file must contain one token on one line";
         else if (lifetime.us <= 0)
                 fault = "the token has expired; check the job that renews it";
         if (fault) {
@@ -141,7 +141,7 @@ static int refusal_read(const OAuthClient *client, Text credential, const HttpRe
         if (is_outage)
                 buffer_put_literal(&b, "the identity provider is unavailable");
         else
-                buffer_putf(&b, "no token was issued, check %s", suspect_option_names(client, code));
+                buffer_putf(&b, "no token was issued; check %s", suspect_option_names(client, code));
         buffer_putf(&b, ": HTTP %d", response->status);
         if (code.len > 0)
                 buffer_putf(&b, " %s", provider_text_sanitise(client, credential, code, arena).data);
@@ -199,7 +199,7 @@ static int provider_token_fetch(const OAuthClient *client, const atomic_bool *is
         if (client->grant == OAUTH_JWT_BEARER)
                 credential = jwt_assertion(client, clock_wall(), arena);
         if (client->grant == OAUTH_JWT_BEARER && !credential.data) {
-                ret->error = TEXT("service_account holds no unencrypted RSA private key");
+                ret->error = TEXT("service_account does not contain an unencrypted RSA private key");
                 return -EACCES;
         }
         HttpResponse response;

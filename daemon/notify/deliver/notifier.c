@@ -101,7 +101,7 @@ bool notifier_send(Notifier *n, Delivery *d, WallTime now)
                 return false;
         }
         if (d->about->digest && !d->about->digest->head.data) {
-                d->fate = (Fate){ .kind = FATE_TEMPORARY, .detail = "the statistics of the digest could not be read" };
+                d->fate = (Fate){ .kind = FATE_TEMPORARY, .detail = "could not read the statistics for the digest" };
                 return false;
         }
         n->in_flight++;
@@ -116,7 +116,7 @@ static void question_fail(Fate *fate)
         if (fate->kind != FATE_ACCEPTED)
                 return;
         fate->kind = FATE_TEMPORARY;
-        (void)snprintf(fate->detail, sizeof(fate->detail), "HTTP %d, but the reply does not say who has this address",
+        (void)snprintf(fate->detail, sizeof(fate->detail), "HTTP %d, but the reply names no user for this address",
                        fate->code);
 }
 

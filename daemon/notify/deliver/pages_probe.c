@@ -49,7 +49,7 @@ static Diagnosis diagnosis_of(Text url, Text finding, const char *advice, Arena 
 Diagnosis pages_probe(Text url, Text installation, const Proxy *proxy, Arena *arena)
 {
         if (is_example_url(url, arena))
-                return diagnosis_of(url, TEXT("is an example, so the links in alerts lead nowhere"),
+                return diagnosis_of(url, TEXT("is an example address, so the links in alerts do not work"),
                                     "Set web.url to the address at which reps reach the pages, and restart.", arena);
 
         const HttpRequest request = { .url = arena_join(arena, url, TEXT(INSTALLATION_PATH)),
@@ -60,22 +60,23 @@ Diagnosis pages_probe(Text url, Text installation, const Proxy *proxy, Arena *ar
                                       .response_bytes_max = RESPONSE_BYTES_MAX };
         HttpResponse response;
         if (http_fetch(&request, arena, &response) < 0)
-                return diagnosis_of(url, arena_join(arena, TEXT("does not answer from this machine: "), response.error),
-                                    "Check DNS, the firewall, the reverse proxy and web.listen. It may work from "
-                                    "elsewhere. " TEST_FROM_A_DEVICE,
+                return diagnosis_of(url,
+                                    arena_join(arena, TEXT("is not reachable from this machine: "), response.error),
+                                    "Check DNS, the firewall, the reverse proxy and web.listen. The URL may still "
+                                    "work from other machines. " TEST_FROM_A_DEVICE,
                                     arena);
         if (response.status == 200 && text_equal(text_trim(response.body), installation))
                 return diagnosis_of(url, TEXT("reaches this installation"), NULL, arena);
         if (asks_for_login(response.status))
                 return diagnosis_of(url,
                                     arena_textf(arena,
-                                                "answers with a login or a redirect (HTTP %d), so what is behind it "
-                                                "was not checked",
+                                                "returns a login page or a redirect (HTTP %d), so the pages behind "
+                                                "it were not checked",
                                                 response.status),
                                     "If that is intended, let the proxy pass " INSTALLATION_PATH
                                     " without a login. " TEST_FROM_A_DEVICE,
                                     arena);
         return diagnosis_of(url,
-                            arena_textf(arena, "answers (HTTP %d), but not from this installation", response.status),
-                            "Check that DNS and the reverse proxy lead to web.listen. " TEST_FROM_A_DEVICE, arena);
+                            arena_textf(arena, "responds (HTTP %d), but not from this installation", response.status),
+                            "Check that DNS and the reverse proxy point to web.listen. " TEST_FROM_A_DEVICE, arena);
 }

@@ -80,8 +80,8 @@ static Diagnosis reply_diagnose(const Probe *p, const Reply *reply, Arena *arena
         bool is_recognised = !fate.is_ambiguous && (reply->status < 300 || reply->status == 400);
         if (reply->was_logged_in || (p->checks_login && is_recognised))
                 return (Diagnosis){ .finding = TEXT(
-                                            "its receiver can be reached and accepts the login; nothing was sent") };
-        return (Diagnosis){ false, TEXT("its receiver can be reached; nothing was sent"), scope_advice(channel) };
+                                            "the receiver is reachable and accepts the login; nothing was sent") };
+        return (Diagnosis){ false, TEXT("the receiver is reachable; nothing was sent"), scope_advice(channel) };
 }
 
 static void on_reply(void *userdata, Exchange *x, const Reply *reply)
@@ -94,7 +94,7 @@ static void on_reply(void *userdata, Exchange *x, const Reply *reply)
 
 Diagnosis channel_probe(const Channel *channel, Arena *arena)
 {
-        Probe probe = { .channel = channel, .arena = arena, .diagnosis = { true, TEXT("could not start connecting") } };
+        Probe probe = { .channel = channel, .arena = arena, .diagnosis = { true, TEXT("could not start the connection") } };
         sd_event *event = NULL;
         Transport *transport = NULL;
         if (sd_event_new(&event) >= 0 && transport_new(event, on_reply, &probe, &transport) >= 0) {
@@ -114,8 +114,8 @@ Diagnosis oauth_probe(const OAuthClient *client, Arena *arena)
         OAuthToken token;
         if (oauth_token(client, NULL, arena, &token) < 0)
                 return (Diagnosis){ true, token.error,
-                                    "Everything that uses this client waits until it gets a token." };
-        return (Diagnosis){ .finding = arena_textf(arena, "got a token for %lld seconds",
+                                    "Everything that uses this client is paused until it gets a token." };
+        return (Diagnosis){ .finding = arena_textf(arena, "got a token that is valid for %lld seconds",
                                                    (long long)(token.lifetime.us / SPAN_SECOND.us)) };
 }
 

@@ -49,7 +49,7 @@ Text proxy_error(void *easy, int code, const Proxy *proxy, Text url, Arena *aren
         const char *name = proxy->url.data;
         int status = proxy_refusal_status(easy);
         if (status == 407 || status == 401)
-                return arena_textf(arena, "proxy %s refused the login (HTTP %d); check proxy.user and proxy.password",
+                return arena_textf(arena, "proxy %s rejected the login (HTTP %d); check proxy.user and proxy.password",
                                    name, status);
         if (status > 0)
                 return arena_textf(
@@ -62,7 +62,7 @@ Text proxy_error(void *easy, int code, const Proxy *proxy, Text url, Arena *aren
         bool is_tls = code == CURLE_PEER_FAILED_VERIFICATION || code == CURLE_SSL_CONNECT_ERROR ||
                       code == CURLE_SSL_CACERT_BADFILE;
         if (is_tls && info_number(easy, CURLINFO_HTTP_CONNECTCODE) == 0)
-                return arena_textf(arena, "TLS with proxy %s failed: %s; check proxy.ca_file", name,
+                return arena_textf(arena, "TLS connection to proxy %s failed: %s; check proxy.ca_file", name,
                                    curl_easy_strerror((CURLcode)code));
         return TEXT_NONE;
 }

@@ -3,10 +3,10 @@
 static const char *const NAMES[MEANS_MAX] = { "accepted", "retry", "failed", "unsubscribed", "invalid", "blocked" };
 static const char *const WORDS[MEANS_MAX] = {
         [MEANS_ACCEPTED] = "accepted",
-        [MEANS_RETRY] = "refused for the moment",
+        [MEANS_RETRY] = "temporarily rejected",
         [MEANS_FAILED] = "refused",
         [MEANS_UNSUBSCRIBED] = "the recipient has unsubscribed",
-        [MEANS_INVALID] = "the address takes no messages",
+        [MEANS_INVALID] = "the address does not accept messages",
         [MEANS_BLOCKED] = "check the account's credentials, credit and quota",
 };
 
@@ -25,11 +25,11 @@ static ReplyRule *rule_read(Loader *l, const Setting *group)
                 TextFault fault;
                 const Text root = text_starts(at->text, TEXT("[")) ? TEXT("body") : TEXT("body.");
                 if (path_parse(l->arena, arena_join(l->arena, root, at->text), &rule->at, &fault) < 0)
-                        setting_error(l, at, "at %s is not a path: " TEXT_F, quoted(l, at->text),
+                        setting_error(l, at, "invalid path %s in \"at\": " TEXT_F, quoted(l, at->text),
                                       TEXT_ARG(fault.message));
                 buffer_putf(&b, " with " TEXT_F "%s" TEXT_F, TEXT_ARG(at->text), is ? " " : "", TEXT_ARG(rule->is));
         } else if (is && !setting_child(group, "at")) {
-                setting_error(l, is, "\"is\" needs \"at\", the path of the value in the response");
+                setting_error(l, is, "\"is\" requires \"at\", the path of the value in the reply");
         }
         buffer_putf(&b, ": %s", WORDS[rule->means]);
         rule->detail = buffer_text(&b);

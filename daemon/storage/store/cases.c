@@ -86,8 +86,7 @@ int store_case_save(Store *store, const Case *before, const Case *c)
 {
         int r = case_row_update(store, before, c);
         if (r == 0)
-                return db_refuse(store->db, -ESTALE, "case %lld has been changed by somebody else",
-                                 (long long)c->number);
+                return db_refuse(store->db, -ESTALE, "case %lld was changed by another process", (long long)c->number);
         if (r < 0)
                 return r;
         r = case_identity_update_or_erase(store, before, c);

@@ -121,7 +121,7 @@ static int number_of_policy(Store *store, Text name, int version, int64_t *ret)
         const Numbered *n;
         int r = numbered_find(store, &store->numbered->policies, (Numbered){ .text = name, .version = version }, &n);
         if (r == -ENOENT)
-                return db_refuse(store->db, r, "policy \"" TEXT_F "\" version %d is not kept", TEXT_ARG(name), version);
+                return db_refuse(store->db, r, "policy \"" TEXT_F "\" version %d is not stored", TEXT_ARG(name), version);
         if (r >= 0)
                 *ret = n->number;
         return r;

@@ -9,7 +9,7 @@ static int stale_if_unchanged(Store *store, int r, const OffsetRow *row, int64_t
         if (r != 0)
                 return MIN_OF(r, 0);
         return db_refuse(store->db, -ESTALE,
-                         "offset of \"" TEXT_F "\" partition %d is not %lld of generation %lld any more",
+                         "offset of \"" TEXT_F "\" partition %d is no longer %lld of generation %lld",
                          TEXT_ARG(row->topic), row->partition, (long long)from, (long long)row->generation);
 }
 
@@ -66,7 +66,7 @@ int store_offset_add(Store *store, const OffsetRow *row)
         first.run_from = row->next_offset;
         int r = statement_change(store->db, &SQL_OFFSET_ADD, &first, NULL);
         if (r == 0)
-                return db_refuse(store->db, -EEXIST, "\"" TEXT_F "\" partition %d has an offset already",
+                return db_refuse(store->db, -EEXIST, "\"" TEXT_F "\" partition %d already has an offset",
                                  TEXT_ARG(row->topic), row->partition);
         return MIN_OF(r, 0);
 }

@@ -11,7 +11,9 @@ int store_policy_keep(Store *store, const Policy *policy, WallTime now)
         if (r == -ENOENT)
                 return policy_add(store, policy, now);
         if (r >= 0 && !text_equal(kept, policy->text))
-                return db_refuse(store->db, -EEXIST, "policy \"" TEXT_F "\" version %d is kept with another text",
+                return db_refuse(store->db, -EEXIST,
+                                 "policy \"" TEXT_F "\" version %d is stored with different "
+                                 "content",
                                  TEXT_ARG(policy->name), policy->version);
         return r;
 }

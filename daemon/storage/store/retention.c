@@ -49,7 +49,7 @@ const Beside store_besides[] = {
           ERASURE_COMMENTS },
         { "a response on a review list", &SQL_THEIR_REVIEWS, &SQL_FORGET_REVIEWS, &SQL_AGE_REVIEWS, ERASURE_COMMENTS },
         { "a silence", &SQL_THEIR_SILENCES, &SQL_FORGET_SILENCES, &SQL_AGE_SILENCES, ERASURE_COMMENTS },
-        { "what a pilot has followed", &SQL_THEIR_FOLLOWED, .erasure = ERASURE_NONE },
+        { "data collected for a pilot", &SQL_THEIR_FOLLOWED, .erasure = ERASURE_NONE },
         { 0 },
 };
 

@@ -66,7 +66,7 @@ static int shape_read(Store *file, const char *name, Arena *arena, Shape *ret)
                 return r;
         *ret = (Shape){ .name = name, .count = sqlite3_column_count(s) };
         if (ret->count > MARKS_MAX)
-                return db_refuse(file->db, -EUCLEAN, "the table %s is not of closedloopd", name);
+                return db_refuse(file->db, -EUCLEAN, "table %s does not belong to closedloopd", name);
         for (int i = 0; i < ret->count; i++) {
                 Text type = text_from(sqlite3_column_decltype(s, i));
                 ret->nulls[i].kind = text_is(type, "INTEGER") ? BOUND_TIME
@@ -212,7 +212,7 @@ static int table_copy(Transfer *t, Store *from, Store *to, const char *name, Are
                 r = table_walk(t, shape, to, NULL, &back);
         if (r >= 0 && (back.rows != ret->rows || back.digest != ret->digest))
                 return db_refuse(to->db, -EUCLEAN,
-                                 "the table %s reads back other than it was written (%lld rows of %lld)", name,
+                                 "table %s differs from the original after copying (%lld of %lld rows)", name,
                                  (long long)back.rows, (long long)ret->rows);
         return r;
 }
@@ -224,8 +224,8 @@ static int table_make_way(Store *to, Text name, Arena *arena)
         int r = sql_run(to, arena_textf(arena, "SELECT 1 FROM %s LIMIT 1", name.data).data);
         return r <= 0 ? r
                       : db_refuse(to->db, -EEXIST,
-                                  "it is not empty: the table %s has rows. Two stores cannot be merged; "
-                                  "take a new one, on which no closedloopd has run",
+                                  "the target is not empty: table %s has rows. Databases cannot be merged, so use a "
+                                  "new one that closedloopd has never run on",
                                   name.data);
 }
 
@@ -249,8 +249,8 @@ static int shared_take(Store *shared)
                 r = sql_run(shared, "SELECT 1 FROM instance WHERE expires_at > extract(epoch FROM now()) * 1000000");
         return r <= 0 ? r
                       : db_refuse(shared->db, -EBUSY,
-                                  "it is in use. Stop closedloopd on every machine; one that was "
-                                  "killed counts until store.lease is over");
+                                  "the database is in use. Stop closedloopd on every machine; a killed instance "
+                                  "counts as running until store.lease expires");
 }
 
 static int tables_copy(Transfer *t, Store *file, Store *shared, Arena *arena)
@@ -282,14 +282,14 @@ static int file_transfer(Transfer *t, const char *path, Store *shared, Arena *ar
         CLEANUP(store_freep) Store *file = NULL;
         int r = store_open(path, arena, &file, &t->message);
         if (r == -EBUSY)
-                t->message = arena_textf(arena, "\"%s\" is in use; systemctl stop closedloopd first", path);
+                t->message = arena_textf(arena, "\"%s\" is in use; run systemctl stop closedloopd first", path);
         if (r < 0)
                 return r;
         r = tables_copy(t, file, shared, arena);
         if (r < 0)
                 t->message = file->db->error[0]
                                      ? arena_textf(arena, "\"%s\": %s", path, file->db->error)
-                                     : arena_textf(arena, "the database in PostgreSQL: %s", shared->db->error);
+                                     : arena_textf(arena, "the PostgreSQL database: %s", shared->db->error);
         store_rollback(shared);
         return r;
 }
@@ -298,7 +298,7 @@ static int file_refuse(Transfer *t, int error, Arena *arena)
 {
         t->message =
                 arena_textf(arena, "\"%s\": %s", t->file,
-                            error == -EEXIST ? "it is there already, or its -wal; move it away" : strerror(-error));
+                            error == -EEXIST ? "the file or its -wal file already exists; move it elsewhere" : strerror(-error));
         return error;
 }
 

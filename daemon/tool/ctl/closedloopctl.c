@@ -57,7 +57,7 @@ static int input_read(Request *q, size_t bytes_max, Arena *arena, Text *ret)
                 (void)request_fail(q, ERROR_NOT_FOUND, "could not read \"%s\": %s%s", path.data,
                                    file_error_text(arena, b.len > bytes_max ? -EFBIG : -errno, bytes_max),
                                    b.len > bytes_max && bytes_max == FILE_BYTES_MAX
-                                           ? "; with -c DIR it may have up to 64 MiB"
+                                           ? "; with -c DIR, the limit is 64 MiB"
                                            : "");
         input_file_close(&file);
         if (q->error)
@@ -75,7 +75,7 @@ static int mail_read(Arena *arena, Text *ret)
                 continue;
         if (!ferror(stdin))
                 return 0;
-        fprintf(stderr, "closedloopctl: could not read the mail: %s\n", strerror(errno));
+        fprintf(stderr, "closedloopctl: could not read the email: %s\n", strerror(errno));
         return -EIO;
 }
 
@@ -169,11 +169,12 @@ static bool wants_help(int argc, char **argv)
 static const char *advice(int error)
 {
         if (error == ENOENT || error == ECONNREFUSED)
-                return ". Is it running? systemctl status closedloopd";
+                return ". Check that it is running with systemctl status closedloopd";
         if (error == ETIMEDOUT)
-                return ". It hangs or is suspended, and may still carry out the command; see systemctl status closedloopd";
-        return error == EACCES ? ". It is open to root and the members of control.group, normally " PEER_GROUP
-                                 ": use sudo, or join that group and log in again"
+                return ". It is hung or suspended, and may still carry out the command; see systemctl status "
+                       "closedloopd";
+        return error == EACCES ? ". The socket is restricted to root and the members of control.group, normally " PEER_GROUP
+                                 ". Use sudo, or join that group and log in again"
                                : "";
 }
 
@@ -280,7 +281,7 @@ static int daemon_exchange(const ClientOptions *o, const Words *words, Arena *ar
                 fprintf(stderr, "closedloopctl: could not reach the daemon at \"%s\": %s%s\n", path, strerror(-fd),
                         advice(-fd));
                 if (arguments_find(words->q, PARAMETER_CONFIG))
-                        fprintf(stderr, "closedloopctl %s -c /etc/closedloop%s does without it\n", c->name,
+                        fprintf(stderr, "closedloopctl %s -c /etc/closedloop%s works without the daemon\n", c->name,
                                 c->id == COMMAND_TEST ? "" : " ...");
                 return fd == -EACCES ? EX_NOPERM : EX_UNAVAILABLE;
         }

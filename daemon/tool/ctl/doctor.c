@@ -189,11 +189,11 @@ static void stories_look(Doctor *d)
         const StoryResults stories = stories_play(d->config->path.data, d->arena);
         if (stories.refusal.data)
                 find(d, LEVEL_WARNING, "stories",
-                     "Reloads are refused, unless these tests already failed when the daemon started.", TEXT_F,
+                     "Reloads are rejected unless these tests were already failing when the daemon started.", TEXT_F,
                      TEXT_ARG(text_trim(stories.refusal)));
         else if (stories.outdated > 0)
                 find(d, LEVEL_WARNING, "stories", "closedloopctl test shows the lines to update.",
-                     "%zu passed, of which %zu only with outdated expectations", stories.passed, stories.outdated);
+                     "%zu passed, %zu of them with outdated expectations", stories.passed, stories.outdated);
         else if (stories.passed > 0)
                 find(d, LEVEL_OK, "stories", NULL, "%zu passed", stories.passed);
 }
@@ -230,9 +230,10 @@ static void secrets_look(Doctor *d)
         for (size_t i = 0; i < d->config->secret_count; i++)
                 secret_look(d, &d->config->secrets[i], &good);
         if (d->lacks_secrets)
-                root_note(d, "secrets", "the secrets, and the logins to Kafka, PostgreSQL, the survey platforms, the channels and the inbox");
+                root_note(d, "secrets", "the secrets and the logins to Kafka, PostgreSQL, the survey platforms, the "
+                                        "channels and the inbox");
         else if (faults == d->counts[LEVEL_FAULT])
-                find(d, LEVEL_OK, "secrets", NULL, "%zu found, the service can read them", good);
+                find(d, LEVEL_OK, "secrets", NULL, "%zu found, all readable by the service", good);
 }
 
 static void folder_look(Doctor *d)
@@ -246,12 +247,12 @@ static void folder_look(Doctor *d)
         if ((st.st_mode & 0002) && !is_read_only) /* the mode of a ConfigMap's directory is 2777 */
                 find(d, LEVEL_FAULT, "permissions",
                      "Any local user could redirect customer data. Run chmod o-w on the directory and its contents.",
-                     "everybody may write to \"%s\"", path.data);
+                     "\"%s\" is world-writable", path.data);
         else if (!user_can(d, &st, 5))
                 find(d, LEVEL_FAULT, "permissions",
                      "systemd-tmpfiles --create closedloop.conf grants access to the service's group, "
                      "closedloop-admin.",
-                     "the user " SERVICE_USER " may not read \"%s\"", path.data);
+                     "the user " SERVICE_USER " cannot read \"%s\"", path.data);
         else
                 find(d, LEVEL_OK, "permissions", NULL, "\"%s\" is %s", path.data,
                      is_read_only ? "mounted read-only" : "not world-writable");
@@ -283,13 +284,13 @@ static void store_file_look(Doctor *d, const char *path)
                 r = verified;
         if (r < 0)
                 find(d, LEVEL_FAULT, "store",
-                     r == -EUCLEAN ? "systemctl stop closedloopd; closedloopd --restore BACKUP; systemctl start "
-                                     "closedloopd. The damaged file is kept in the same directory."
+                     r == -EUCLEAN ? "Stop the service, run closedloopd --restore BACKUP, and start it again. The "
+                                     "corrupt file is kept in the same directory."
                                    : "The service cannot run until this is fixed.",
                      TEXT_F, TEXT_ARG(words));
         else
                 find(d, LEVEL_OK, "store", NULL, "\"%s\" %s", path,
-                     verified > 0 ? "is writable, and passed the integrity check"
+                     verified > 0 ? "is writable and passed the integrity check"
                      : r > 0      ? "exists and is writable"
                                   : "will be created at the first start");
 }
@@ -325,8 +326,8 @@ static void store_place_look(Doctor *d)
                 return;
         }
         if (!user_can(d, &st, 7) || (d->user && stat(path, &st) == 0 && !user_can(d, &st, 6)))
-                find(d, LEVEL_FAULT, "store", "chown -R " SERVICE_USER ": on its folder.",
-                     "the user " SERVICE_USER " may not write to \"%s\"", path);
+                find(d, LEVEL_FAULT, "store", "Run chown -R " SERVICE_USER ": on its directory.",
+                     "the user " SERVICE_USER " cannot write to \"%s\"", path);
         else if (d->config->postgresql.conninfo.data)
                 postgresql_look(d);
         else
@@ -352,15 +353,15 @@ static void clock_look(Doctor *d)
                 find(d, LEVEL_WARNING, "clock",
                      "Deadlines and escalations depend on the clock. Run timedatectl set-ntp true, or check chrony or "
                      "ntpd.",
-                     "it is not synchronised");
+                     "not synchronised");
         else if (!unit_sees_clock(d))
                 find(d, LEVEL_WARNING, "clock",
                      "The unit only lets the service query systemd-timesyncd. With chrony or ntpd, run systemctl edit "
                      "closedloopd and add under [Service] the two lines ProtectClock=no and "
                      "SystemCallFilter=adjtimex clock_adjtime; then restart the service.",
-                     "it is synchronised, but the sandbox hides that from the service");
+                     "synchronised, but the sandbox hides that from the service");
         else
-                find(d, LEVEL_OK, "clock", NULL, "it is synchronised");
+                find(d, LEVEL_OK, "clock", NULL, "synchronised");
 }
 
 static void unit_look(Doctor *d)
@@ -370,19 +371,20 @@ static void unit_look(Doctor *d)
         if (!unit_text(d, UNIT, "LoadState", &state))
                 find(d, LEVEL_NOTE, "unit", NULL, "not checked: systemd is not running");
         else if (!text_is(state, "loaded"))
-                find(d, LEVEL_WARNING, "unit", "Install the package or run make install; then systemctl daemon-reload.",
+                find(d, LEVEL_WARNING, "unit", "Install the package or run make install, then run systemctl "
+                                               "daemon-reload.",
                      "closedloopd.service: " TEXT_F, TEXT_ARG(state));
         else if (!unit_number(d, UNIT_SERVICE, "NoNewPrivileges", 'b', &is_confined) ||
                  !unit_number(d, UNIT, "NeedDaemonReload", 'b', &needs_reload) ||
                  !unit_text(d, UNIT_SERVICE, "ProtectSystem", &system))
                 find(d, LEVEL_NOTE, "unit", NULL, "could not get the sandbox settings from systemd");
         else if (needs_reload)
-                find(d, LEVEL_WARNING, "unit", "systemctl daemon-reload",
+                find(d, LEVEL_WARNING, "unit", "Run systemctl daemon-reload.",
                      "the unit file has changed since systemd read it");
         else if (!is_confined || !text_is(system, "strict"))
                 find(d, LEVEL_WARNING, "unit",
-                     "Check for a drop-in that overrides it: systemctl cat closedloopd; systemd-analyze security "
-                     "closedloopd",
+                     "Check for a drop-in that overrides it with systemctl cat closedloopd and systemd-analyze "
+                     "security closedloopd.",
                      "sandboxing is weakened or disabled");
         else
                 find(d, LEVEL_OK, "unit", NULL, "loaded and sandboxed");
@@ -397,7 +399,8 @@ static void memory_look(Doctor *d)
         int64_t limit = (int64_t)MIN_OF((uint64_t)memory_limit(), MIN_OF(most, high));
         bool is_little = limit < MEMORY_ENOUGH;
         find(d, is_little ? LEVEL_WARNING : LEVEL_OK, "memory",
-             is_little ? notice_row(NOTICE_MEMORY_LITTLE)->cure : NULL, "the service may use %lld MiB; %lld are enough",
+             is_little ? notice_row(NOTICE_MEMORY_LITTLE)->cure : NULL, "the memory limit is %lld MiB; %lld MiB is "
+                                                                        "enough",
              (long long)(limit >> 20), (long long)(MEMORY_ENOUGH >> 20));
 }
 
@@ -431,7 +434,7 @@ static bool spares_refresh_token(Doctor *d, const char *check, const OAuthClient
                 return false;
         find(d, LEVEL_NOTE, check,
              "With the daemon running, closedloopctl status and notify test show whether it can log in.",
-             "not checked: the refresh token of oauth \"" TEXT_F "\" may be valid only once", TEXT_ARG(client->name));
+             "not checked: the refresh token of OAuth client \"" TEXT_F "\" may be valid only once", TEXT_ARG(client->name));
         return true;
 }
 
@@ -450,7 +453,7 @@ static void write_permission_note(Doctor *d, Text topic)
 {
         find(d, LEVEL_NOTE, "kafka",
              "If the brokers have ACLs, check with kafka-acls.sh --list --topic NAME that this user has Write.",
-             "not checked: the permission to write to topic \"" TEXT_F "\"", TEXT_ARG(topic));
+             "not checked: permission to write to topic \"" TEXT_F "\"", TEXT_ARG(topic));
 }
 
 static void kafka_look(Doctor *d)
@@ -536,7 +539,7 @@ static void poll_items_look(Doctor *d, const Source *source, const PollPage *pag
         else if (count > 0 && n.identified == 0 && source->anonymous == ANONYMOUS_COUNT && !source->is_confidential)
                 find(d, LEVEL_WARNING, "poll",
                      "Pass a customer ID or email address to the survey, and map it as the source's field customer.",
-                     "%s; without a customer, none of them can alert", summary);
+                     "%s; without a customer ID, none of them can trigger an alert", summary);
         else
                 find(d, LEVEL_OK, "poll", NULL, "%s", summary);
 }
@@ -634,8 +637,8 @@ static void libraries_look(Doctor *d)
         (void)sscanf(kafka.data, "librdkafka %d.%d", &major, &minor);
         bool is_old = is_kerberos && (major < 2 || (major == 2 && minor < 11));
         find(d, is_old ? LEVEL_WARNING : LEVEL_OK, "libraries",
-             is_old ? "Before 2.11 librdkafka cannot log in with Kerberos to Kafka 4.0.0 exactly; 4.0.1 and later are "
-                      "fine."
+             is_old ? "Before version 2.11, librdkafka cannot log in to Kafka 4.0.0 with Kerberos. Kafka 4.0.1 and "
+                      "later are not affected."
                     : NULL,
              TEXT_F "; " TEXT_F "; " TEXT_F, TEXT_ARG(kafka), TEXT_ARG(store_library(d->arena)),
              TEXT_ARG(channel_library(d->arena)));
@@ -651,7 +654,9 @@ static void daemon_look(Doctor *d)
         if (fd >= 0)
                 (void)close(fd);
         if (r < 0 || json_read_in(d->arena, answer, &root) != JSON_FAULT_NONE) {
-                find(d, r == -ETIMEDOUT ? LEVEL_FAULT : LEVEL_WARNING, "daemon", "systemctl status closedloopd; journalctl -u closedloopd -x -n 50",
+                find(d, r == -ETIMEDOUT ? LEVEL_FAULT : LEVEL_WARNING, "daemon", "Check systemctl status "
+                                                                                 "closedloopd and journalctl -u "
+                                                                                 "closedloopd -x -n 50.",
                      "not responding on \"" TEXT_F "\": %s", TEXT_ARG(socket), strerror(r < 0 ? -r : EPROTO));
                 return;
         }
@@ -663,7 +668,7 @@ static void daemon_look(Doctor *d)
                      TEXT_ARG(json_text(json_get(root, TEXT("reason")))));
         else if (!json_get(status, TEXT("well")))
                 find(d, LEVEL_FAULT, "daemon", "closedloopctl status shows the error.",
-                     "running, but it refuses the status request");
+                     "running, but it rejected the status request");
         else if (json_is_true(json_get(status, TEXT("well"))))
                 find(d, LEVEL_OK, "daemon", NULL, "running and healthy");
         for (JsonWalk key = json_walk(json_get(status, TEXT("restart_needed"))); json_next(&key);)
@@ -681,7 +686,8 @@ static void pages_look(Doctor *d)
 {
         const Text url = d->config->web.url;
         if (url.data && d->installation.len == 0)
-                find(d, LEVEL_NOTE, "pages", NULL, "not checked without the daemon's status: whether web.url answers");
+                find(d, LEVEL_NOTE, "pages", NULL, "web.url was not checked because the daemon's status is "
+                                                   "unavailable");
         else if (url.data)
                 diagnosis_say(d, "pages", pages_probe(url, d->installation, d->config->proxy, d->arena));
 }
@@ -698,7 +704,7 @@ static void user_find(Doctor *d, const char *path)
         d->user = getpwnam(SERVICE_USER);
         if (!d->user)
                 find(d, LEVEL_NOTE, "user", "Run systemd-sysusers to create the user.",
-                     "there is no user " SERVICE_USER ": its file permissions are not checked");
+                     "there is no user " SERVICE_USER ", so its file permissions were not checked");
         else
                 groups_find(d);
 }

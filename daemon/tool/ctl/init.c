@@ -127,7 +127,7 @@ static bool registry_options_read(InitRun *x)
                 return true;
         return (a->registry.data && a->registry_user.data && a->registry_password.data) ||
                request_fail(x->q, ERROR_USAGE,
-                            "a registry login needs --registry, --registry-user and --registry-password-file");
+                            "a registry login requires --registry, --registry-user and --registry-password-file");
 }
 
 static bool kafka_ask(InitRun *x)
@@ -330,7 +330,7 @@ static void setup_notes_print(InitRun *x)
                               x->config->sources->anonymous == ANONYMOUS_CASE;
         if (lacks_id && !x->input.has_csv_keys)
                 fprintf(x->prompt.out,
-                        "If an ID is in the record's key or a header, map it in the source's fields, as in\n"
+                        "If an ID is in the record's key or a header, map it in the source's fields, for example:\n"
                         "customer = \"_key\"; id = \"_headers.ce_id\";\n");
         if (!x->config->sources->place_of[FIELD_SUBMITTED])
                 fprintf(x->prompt.out, "No submission time was found (--time), so Kafka's timestamp is used.\n");

@@ -109,14 +109,15 @@ static bool column_flag_apply(Request *q, InitAnswers *a, Text flag)
         size_t column;
         if (!text_split(&given, '=', &key) || !column_find_by_key(key, &list, &column, q->arena))
                 return request_fail(q, ERROR_USAGE,
-                                    "--column %s names no column; write it as people.id=HEADING or "
-                                    "territories.owner=HEADING, with a column from docs/configuration/people.md",
+                                    "--column %s is not a known column; write people.id=HEADING or "
+                                    "territories.owner=HEADING, using a column from docs/configuration/people.md",
                                     report_quote(q->arena, flag));
         const CsvHeader header = list_header_read(a, list, q->arena);
         const Text heading = text_is(given, "-") && header.count > 0 ? given : heading_find(&header, given);
         if (!heading.data)
                 return request_fail(q, ERROR_USAGE, "--column %s needs --%s with that heading%s" TEXT_F,
-                                    report_quote(q->arena, flag), list_name(list), header.count > 0 ? "; it has:" : "",
+                                    report_quote(q->arena, flag), list_name(list),
+                                    header.count > 0 ? "; the file has:" : "",
                                     TEXT_ARG(headings_menu_text(&header, q->arena)));
         column_heading_add(a, list, column, heading, q->arena);
         return true;
@@ -157,7 +158,7 @@ static bool column_ask(InitPrompt *p, InitAnswers *a, const ColumnQuestion *ques
                 return true;
         if (!p->is_interactive)
                 return request_fail(p->q, ERROR_CONFIG,
-                                    "column \"%s\" is missing in --%s, so nothing was written. Add --column "
+                                    "column \"%s\" is missing from --%s, so nothing was written. Add --column "
                                     "%s.%s=HEADING for the column that has %s. Do the same for %s, or run init in a "
                                     "terminal. The file has:" TEXT_F,
                                     column->name, layout.name, layout.name, column->name, question->content,

@@ -381,7 +381,9 @@ static bool credentials_grant_to_service(FileWriter *w, const InitAnswers *a)
         for (size_t i = 0; i < w->count && a->is_container && geteuid() == 0; i++)
                 if (text_starts(w->created[i], arena_join(w->q->arena, w->directory, TEXT("/credentials"))) &&
                     chown(w->created[i].data, IMAGE_USER, IMAGE_USER) < 0)
-                        return request_fail(w->q, ERROR_CANNOT_CREATE, "could not give \"%s\" to user %d: %s",
+                        return request_fail(w->q, ERROR_CANNOT_CREATE,
+                                            "could not change the owner of \"%s\" to "
+                                            "user %d: %s",
                                             w->created[i].data, IMAGE_USER, strerror(errno));
         return true;
 }
@@ -470,7 +472,8 @@ bool init_directory_check_no_config(Request *q, Text directory, bool may_have_pe
                 const char *path = arena_textf(q->arena, TEXT_F "/%s", TEXT_ARG(directory), names[i]).data;
                 if (lstat(path, &info) == 0)
                         return request_fail(q, ERROR_CANNOT_CREATE,
-                                            "\"%s\" already exists and init never overwrites; choose another directory",
+                                            "\"%s\" already exists, and init never overwrites files; choose another "
+                                            "directory",
                                             path);
                 if (errno != ENOENT)
                         return request_fail(q, ERROR_CANNOT_CREATE, "could not create \"%s\": %s", path,

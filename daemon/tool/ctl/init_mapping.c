@@ -104,7 +104,7 @@ static bool scale_ask(MappingDialog *x, ScoreChoice *score)
                 scale = unread.scale;
         }
         if (doubt && score->needs_answer && !is_answered && !x->prompt->args->yes)
-                return request_fail(x->q, ERROR_USAGE, "cannot tell the scale of %s: %s. Give --scale " SCALE_FORMS,
+                return request_fail(x->q, ERROR_USAGE, "cannot determine the scale of %s: %s. Use --scale " SCALE_FORMS,
                                     score->leaf->path.data, doubt);
         if (doubt && x->prompt->is_interactive)
                 fprintf(stderr, "The scale is uncertain: %s.\n", doubt);
@@ -326,7 +326,7 @@ static const char *value_field_problem(const MappingDialog *x, const SampleLeaf 
                 return arena_textf(arena, "%s is the score, not an amount of money", leaf->path.data).data;
         if (value_column_is_mostly_numeric(x->sample, leaf))
                 return NULL;
-        return arena_textf(arena, "%s holds no numbers in the sample; choose a field with amounts of money",
+        return arena_textf(arena, "%s has no numbers in the sample; choose a field with amounts of money",
                            leaf->path.data)
                 .data;
 }

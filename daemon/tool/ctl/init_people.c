@@ -27,7 +27,7 @@ static bool table_file_read(Request *q, Text path, Text *ret)
         if (bytes < (size_t)file.bytes)
                 fault = arena_textf(q->arena, "it is larger than %d MiB", TABLE_MIB_MAX).data;
         else if (fseek(file.file, 0, SEEK_SET) < 0 || fread(data, 1, bytes, file.file) < bytes)
-                fault = "reading stopped before its end";
+                fault = "the file could not be read completely";
         else
                 *ret = (Text){ data, bytes };
         input_file_close(&file);
@@ -104,7 +104,8 @@ static const Person *person_ask(InitPrompt *p, const StaffList *s, const InitQue
                         return person;
                 if (given.data || !p->is_interactive) {
                         (void)request_fail(p->q, ERROR_USAGE,
-                                           "--%s: \"%s\" matches no single active person in \"%s\"; give an ID from "
+                                           "--%s: \"%s\" does not match exactly one active person in \"%s\"; use an "
+                                           "ID from "
                                            "that file, or add the person to it",
                                            question->option, answer.data, p->args->people.data);
                         break;
@@ -183,7 +184,7 @@ bool init_chat_names_ask(InitPrompt *p, InitAnswers *a)
         const bool has_chat_name_flag = rep.data || manager.data;
         if (has_chat_name_flag && (!has_mentions || a->people.data))
                 return request_fail(p->q, ERROR_USAGE, "--rep-chat-name and --manager-chat-name %s",
-                                    has_mentions ? "do not change a staff list; use --column people.chat_name=HEADING"
+                                    has_mentions ? "do not apply to a staff list; use --column people.chat_name=HEADING"
                                                  : "need --notify with a chat service");
         if (!has_mentions)
                 return true;

@@ -114,7 +114,7 @@ static bool preset_input_fail_missing(InitPrompt *p, PresetInput input)
 static bool placeholder_ask_and_fill(InitPrompt *p, PresetInput input, Text given, Text *text)
 {
         if (!input.prompt)
-                return !given.data || request_fail(p->q, ERROR_USAGE, "this preset takes no --%s", input.option);
+                return !given.data || request_fail(p->q, ERROR_USAGE, "this preset does not take --%s", input.option);
         Text value = input.placeholder.data[0] >= 'a' ? arena_text(p->q->arena, input.placeholder) : TEXT_NONE;
         if (!preset_input_ask(p, input, given, &value))
                 return false;
@@ -176,7 +176,7 @@ bool init_polling_ask(InitPrompt *p, SourcePlan *source, InitAnswers *a)
         const SourcePreset *preset = source->preset;
         Text target = args->poll.data ? args->poll : TEXT("none");
         if (!text_is(target, "none") && !preset->polling)
-                return request_fail(p->q, ERROR_USAGE, "--poll needs a --preset that can poll: %s",
+                return request_fail(p->q, ERROR_USAGE, "--poll needs a --preset that supports polling: %s",
                                     preset_names(arena, PRESETS_POLLING).data);
         if (preset->polling && p->is_interactive && !args->poll.data && !args->webhook.data) {
                 PresetInput input = preset_input_find(arena, preset, "poll");

@@ -32,7 +32,7 @@ static bool access_read(Request *q, const char *where, Text *ret_conninfo, Text 
         *ret_conninfo = arena_text(q->arena, config->postgresql.conninfo);
         *ret_password = arena_text(q->arena, config->postgresql.password.value);
         return ret_conninfo->data ||
-               request_fail(q, ERROR_CONFIG, "%s has no store.postgresql; set it there, or pass --postgresql",
+               request_fail(q, ERROR_CONFIG, "%s does not set store.postgresql; set it there or pass --postgresql",
                             path.data);
 }
 
@@ -44,7 +44,7 @@ static bool user_become(Request *q, Text file)
         if (geteuid() != 0 || (stat(file.data, &info) < 0 && stat(folder_name(file, q->arena), &info) < 0))
                 return true;
         return (setegid(info.st_gid) == 0 && seteuid(info.st_uid) == 0) ||
-               request_fail(q, ERROR_FORBIDDEN, "could not become user %u: %s", info.st_uid, strerror(errno));
+               request_fail(q, ERROR_FORBIDDEN, "could not switch to user %u: %s", info.st_uid, strerror(errno));
 }
 
 static RequestError exit_of(int error)

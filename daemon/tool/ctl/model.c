@@ -50,7 +50,7 @@ static bool examples_collect_from_columns(Request *q, const ModelTrainArgs *a, R
                                            comment_file_open(file, (Text[]){ a->text, a->label, a->score }, &comments)))
                 return false;
         if (!a->label.data && !comments.leaves[COMMENT_SCORE])
-                return request_misused(q, TEXT("name the column of the scores with --score"));
+                return request_misused(q, TEXT("use --score to name the column with the scores"));
         return input_file_check(q, a->file, comment_file_add_examples(&comments, a->scale, max_score, examples));
 }
 
@@ -126,7 +126,7 @@ static bool examples_collect_from_responses(Request *q, const ModelTrainArgs *a,
         if (!responses_collect_from_sources(q, a, &past))
                 return false;
         if (past.unreadable > 0)
-                examples_warn(examples, "unreadable records left out: %zu; closedloopctl map test shows why",
+                examples_warn(examples, "unreadable records skipped: %zu; closedloopctl map test shows why",
                               past.unreadable);
         return true;
 }
@@ -186,7 +186,7 @@ static bool examples_collect(Request *q, const ModelTrainArgs *a, const ClientOp
         if (a->max_score.data && !text_number(a->max_score, &max_score))
                 return request_misused(q, TEXT("--max-score takes a number"));
         if (a->from.data && a->label.data)
-                return request_misused(q, TEXT("labels come either from --label or from --from"));
+                return request_misused(q, TEXT("specify either --label or --from"));
         if (wall_is_set(a->since) && (a->file.data || !text_is(a->from, "scores")))
                 return request_misused(q, TEXT("--since applies only when --from scores reads Kafka"));
         if (text_is(a->from, "causes"))
@@ -198,7 +198,7 @@ static bool examples_collect(Request *q, const ModelTrainArgs *a, const ClientOp
                 return examples_collect_from_responses(q, a, max_score, examples);
         const bool has_label_source = a->label.data || a->score.data || a->from.data;
         if (!a->file.data || !a->text.data || !has_label_source)
-                return request_misused(q, TEXT("--file, --text and --label are needed, or --from"));
+                return request_misused(q, TEXT("specify --file, --text and --label, or use --from"));
         return examples_collect_from_file(q, a, max_score, examples);
 }
 

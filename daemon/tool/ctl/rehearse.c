@@ -64,12 +64,12 @@ static bool plays_load(Rehearsing *x, const RehearseArgs *a)
         const int64_t today = zone_day(&ZONE_UTC, x->now);
         int64_t first = a->from.value, last = a->until.is_given ? a->until.value : today + 1;
         if (!a->config.data || !a->from.is_given)
-                return request_misused(q, TEXT("-c and --from are needed"));
+                return request_misused(q, TEXT("-c and --from are required"));
         if (!reaction_take(q, a, &x->reaction))
                 return false;
         if (last < first)
                 return request_fail(q, ERROR_USAGE, "--from is %s",
-                                    a->until.is_given ? "after --until" : "still to come");
+                                    a->until.is_given ? "after --until" : "in the future");
         first = MAX_OF(first, civil_days(2001, 1, 1)); /* no answer is older: see rules/timestamp.h */
         if (!play_load(x, a->config.data, first, !a->file.data, &x->plays[0]) ||
             (a->against.data && !play_load(x, a->against.data, first, false, &x->plays[1])))
@@ -163,7 +163,8 @@ static bool undated_file_refuse(Rehearsing *x, const Source *source)
                                          : fields_detect(&sample, NULL, WALL_NONE, false).fields[FIELD_SUBMITTED];
         response_file_close(&x->file);
         return request_fail(x->q, ERROR_REFUSED,
-                            "cannot date the responses of the file: the field \"submitted\" is not mapped in source \"" TEXT_F
+                            "the responses in the file have no dates, because the field \"submitted\" is not mapped "
+                            "in source \"" TEXT_F
                             "\"; add it to the source's fields%s",
                             TEXT_ARG(source->name),
                             time ? arena_textf(arena, ", for example: submitted = %s;", conf_quote(arena, time->path)).data : "");
@@ -232,7 +233,7 @@ static bool plays_run(Rehearsing *x)
         if (!wall_is_set(x->last))
                 return request_fail(
                         x->q, ERROR_REFUSED, "there are no responses in that period%s",
-                        x->undated > 0 ? ", but some whose id or time cannot be read; closedloopctl map test shows why"
+                        x->undated > 0 ? ", except some with an unreadable ID or time; closedloopctl map test shows why"
                                        : "");
         const WallTime from = zone_day_begins(zone, zone_day(zone, x->first));
         const WallTime until = x->args->until.is_given ? x->until : zone_day_begins(zone, zone_day(zone, x->last) + 1);

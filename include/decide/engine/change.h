@@ -64,7 +64,8 @@ int change_look(const Config *next, WallTime now, Arena *arena, Change *ret) MUS
 int change_check(const Change *change, bool is_meant, Arena *arena, Text *reterr_message) MUST_CHECK;
 
 #define CHANGE_ADVICE \
-        "A change this large can mean a truncated or wrongly sorted file.\nIf it is intended: closedloopctl reload --yes"
+        "A change this large can mean a truncated or wrongly sorted file.\nIf it is intended, run closedloopctl " \
+        "reload --yes"
 /* Appends a summary of the change to b, with a line for each kind of thing that changes. */
 void change_put(const Change *change, Buffer *b);
 void change_write(const Change *change, JsonWriter *w);

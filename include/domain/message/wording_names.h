@@ -7,12 +7,12 @@
 /* X(constant, name, what it is) */
 #define WORDING_ROWS(X)                                                                                 \
         X(NUMBER, "number", "the case's number")                                                        \
-        X(CUSTOMER, "customer", "the customer's name; without one \"customer ID\", or \"a customer\"")  \
+        X(CUSTOMER, "customer", "the customer's name; if there is none, \"customer ID\" or \"a customer\"")  \
         X(CUSTOMER_FIRST, "Customer", "the same at the start of a sentence")                            \
         X(ACCOUNT, "account", "the customer's company")                                                 \
         X(TERRITORY, "territory", "the territory")                                                      \
         X(PHONE, "phone", "the customer's phone number")                                                \
-        X(EMAIL, "email", "the customer's mail address")                                                \
+        X(EMAIL, "email", "the customer's email address")                                                \
         X(REACH, "reach", "phone, else email, else \"No phone number provided\"")           \
         X(SCORE, "score", "the score that opened the case: \"2 of 10\"")                                \
         X(TOUCHPOINT, "touchpoint", "what the survey was about: \"installation\"")                      \
@@ -24,7 +24,7 @@
         X(SEVERITY, "severity", "\"low\", \"normal\", \"high\" or \"critical\"")                        \
         X(SEVERE, "severe", "\"High\" or \"Critical\"; not set for lower severities")                   \
         X(RULE, "rule", "the rule that decided")                                                        \
-        X(SINCE, "since", "when the customer answered")                                                 \
+        X(SINCE, "since", "when the customer responded")                                                 \
         X(BY, "by", "\"by Fri 16:40\", or \"as soon as you can\" once that has passed; before an appointment, \"on Fri at 11:00\"")                 \
         X(ENDS, "ends", "the response deadline, while it is still to come; neither it nor ended is set before an appointment")                             \
         X(ENDED, "ended", "the response deadline, once that has passed")                                \
@@ -46,18 +46,18 @@
         X(RESOLVE_BY, "resolve_by", "the resolution deadline")                                          \
         X(LINKED, "linked", "who else is in touch with the customer or their company: a sentence")      \
         X(OUTCOME, "outcome", "how the case was closed: \"recovered\", \"no call wanted\"")             \
-        X(WIN, "win", "the same, only for a win")                                                       \
-        X(CALLER, "caller", "of a win: who reached the customer, or \"a colleague\"")                   \
-        X(HELPERS, "helpers", "of a win: who else has helped")                                          \
-        X(FIXERS, "fixers", "of a win: the departments whose fix it was")                               \
-        X(CAUSE, "cause", "the root cause given at the close")                                          \
+        X(WIN, "win", "the same, only if the customer was recovered")                                                       \
+        X(CALLER, "caller", "after a recovery: who reached the customer, or \"a colleague\"")                   \
+        X(HELPERS, "helpers", "after a recovery: who else helped")                                          \
+        X(FIXERS, "fixers", "after a recovery: the departments that provided the fix")                               \
+        X(CAUSE, "cause", "the root cause given when the case was closed")                                          \
         X(PROMISED, "promised", "what was promised to the customer, as entered")                        \
         X(DUE, "due", "due time of the commitment or planned call")                                     \
         X(FORMER, "former", "in messages to the customer: the appointment that is moved or cancelled")  \
         X(APPOINTMENT, "appointment", "set if that call is an appointment with the customer")           \
-        X(KEEPER, "keeper", "who is late with it; not in messages to them")                             \
+        X(KEEPER, "keeper", "who is late with it; not set in messages to that person")                             \
         X(HEADLINE, "headline", "title of a signal, digest or daily summary")                           \
-        X(NOTE, "note", "the text of a message to operators or of a test; why a case goes on or needs help") \
+        X(NOTE, "note", "the text of a message to operators or of a test, or why a case continues or needs help") \
         X(COUNT, "count", "number of entries in a list, or of new responses in an update if there are several") \
         X(LATE, "late", "how late this message is: \"3 h\"")                                            \
         X(HELD, "held", "how long it has waited on a list; always shown below the message")             \
@@ -73,14 +73,14 @@
         X(TO_OWNER, "to_owner", "set if the recipient is the owner or stands in for them")              \
         X(TO_GROUP, "to_group", "set if the case belongs to a group, so that somebody has to claim it") \
         X(TO_ACT, "to_act", "set if the recipient is asked to do something")                            \
-        X(BY_MAIL, "by_mail", "set if the message is a mail: the recipient can reply")                  \
-        X(BUTTON, "button", "set if a button leads to the recipient's page of the case; then there are no commands") \
+        X(BY_MAIL, "by_mail", "set if the message is an email, so the recipient can reply")                  \
+        X(BUTTON, "button", "set if a button links to the recipient's case page; the commands are then not set") \
         X(CONTACT_COMMAND, "contact_command", "command to run after reaching the customer")             \
-        X(ATTEMPT_COMMAND, "attempt_command", "command to run after trying")                            \
+        X(ATTEMPT_COMMAND, "attempt_command", "command to run after an attempt")                            \
         X(CLAIM_COMMAND, "claim_command", "command to run to take a group's case")                      \
-        X(CLOSE_COMMAND, "close_command", "command to run when it is settled")                          \
-        X(KEPT_COMMAND, "kept_command", "command to run when what was promised is done")                \
-        X(ASSIGN_COMMAND, "assign_command", "command to run to give the case to somebody")              \
+        X(CLOSE_COMMAND, "close_command", "command to run to close the case")                          \
+        X(KEPT_COMMAND, "kept_command", "command to run when a commitment is kept")                \
+        X(ASSIGN_COMMAND, "assign_command", "command to run to reassign the case")              \
         X(CASE_COMMAND, "case_command", "command to run to see the case") \
         X(WORDS, "words", "the whole comment with its line breaks, quoted, up to 4,000 characters; only in mail and chat") \
         X(FACTS, "facts", "a table of scores, value, phone, email and labelled fields; only in mail and chat") \
@@ -91,15 +91,15 @@
         X(FROM_CUSTOMER, "from_customer", "set if the message passes on something that the customer has sent") \
         X(CUSTOMER_YES, "customer_yes", "set if that confirms the resolution") \
         X(CUSTOMER_NO, "customer_no", "set if that denies it") \
-        X(ADVICE, "advice", "in the receipt for a reply: what became of a refused one, or the question when the call was") \
+        X(ADVICE, "advice", "in the receipt for a reply: why it was refused, or a question about the time of the call") \
         X(ASKS_BACK, "asks_back", "set if the receipt for a reply asks what has happened") \
         X(HOW_TO_ASSIGN, "how_to_assign", "how this recipient can assign the case to a colleague: by reply, link or command") \
         X(HOW_TO_MARK, "how_to_mark", "how this recipient can mark the customer's message as yes, no or stop") \
-        X(BY_REPLY, "by_reply", "set if a reply by mail is recorded") \
+        X(BY_REPLY, "by_reply", "set if an email reply is recorded") \
         X(REVIEW_COMMAND, "review_command", "command to run to open the case of a response to review") \
         X(AMEND_COMMAND, "amend_command", "command to run to correct the outcome; set whenever there is no link") \
         X(OVERDUE, "overdue", "\"(overdue)\" once due has passed, for a commitment or an answer; otherwise once resolve_by has") \
-        X(REOPEN_COMMAND, "reopen_command", "command to run to reopen the case; likewise") \
+        X(REOPEN_COMMAND, "reopen_command", "command to run to reopen the case; set whenever there is no link") \
         X(ACCOUNT_VALUE, "account_value", "value, in the number format of the recipient's language: \"Account value: $240,000\"") \
         X(REACHED_AT, "reached_at", "reached, with its preposition: \"at 09:02\", \"on Fri at 09:02\"") \
         X(TOLD_AT, "told_at", "told, with its preposition") \

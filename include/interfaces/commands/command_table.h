@@ -21,15 +21,16 @@
 /* Marks the options of `replay` that apply only when Kafka is read again, not to dead letters. */
 #define KAFKA_ONLY .unused_with = "number|reason|all"
 #define ARG_CASE ARG(CASE, number, "NUMBER", OPERAND, REQUIRED)
-#define ARG_BY ARG(ACTOR, by, "PERSON", .about = "who did it; default: the token's person, or the administrator")
-#define ARG_BY_REQUIRED ARG(ACTOR, by, "PERSON", REQUIRED, .missing = "is required: who did it", .about = "who did it")
+#define ARG_BY ARG(ACTOR, by, "PERSON", .about = "the person who did it; default: the token's owner or the " \
+                                                 "administrator")
+#define ARG_BY_REQUIRED ARG(ACTOR, by, "PERSON", REQUIRED, .missing = "is required: name the person who did it", .about = "who did it")
 #define ARG_NOTE ARG(TEXT, note, "TEXT", .about = "a note for the case's history")
-#define ARG_REASON ARG(TEXT, note, "WHY", REQUIRED, .missing = "is required: the reason", .about = "the reason")
-#define ARG_KEY ARG(TEXT, key, "KEY", .about = "idempotency key: a repeated action with the same key is applied once")
+#define ARG_REASON ARG(TEXT, note, "WHY", REQUIRED, .missing = "is required: give the reason", .about = "the reason")
+#define ARG_KEY ARG(TEXT, key, "KEY", .about = "idempotency key: repeating an action with the same key has no effect")
 #define ARG_EVENT ARG(NUMBER, event, "NUMBER", .about = "the event's number in the case's history")
 #define ARG_LIMIT ARG(LIMIT, limit, "N", .about = "the maximum number of rows")
 #define ARG_SKIP ARG(NUMBER, skip, "N", .about = "the number of rows to skip")
-#define ARG_FOR ARG(VIEWER, viewer, "PERSON", NO_PAGE, .name = "for", .about = "show what this person may see")
+#define ARG_FOR ARG(VIEWER, viewer, "PERSON", NO_PAGE, .name = "for", .about = "show only what this person may see")
 #define ARG_CONFIG(...) ARG(CONFIG, config, __VA_ARGS__, .name = "c", .about = "the configuration's directory or main file")
 #define ARG_HTML ARG(HTML, html, NULL, NO_PAGE, .about = "print a self-contained HTML page")
 #define INIT_CHANNEL_DEFAULT "email"
@@ -47,18 +48,20 @@
 #define ARG_DIGEST \
         ARG(PERSON, person, "PERSON", OPERAND, REQUIRED) \
         ARG(CHOICE, of, .choices = "week|month|first", .about = "the weekly, monthly or introductory digest") \
-        ARG(DAY, until, "DAY", .about = "the last day that it covers")
+        ARG(DAY, until, "DAY", .about = "the last day that the digest covers")
 #define ARG_IMPROVEMENT ARG(NUMBER, number, "NUMBER", OPERAND, REQUIRED)
 #define ARG_IMPROVEMENT_DETAILS \
-        ARG(UNIT, unit, "NAME", .about = "only this unit's cases match") \
-        ARG(TEXT, department, "NAME", .about = "who does the work and gets the credit") \
+        ARG(UNIT, unit, "NAME", .about = "match only this unit's cases") \
+        ARG(TEXT, department, "NAME", .about = "the department that does the work and gets the credit") \
         ARG(TEXT, notes, "TEXT", .about = "free text")
 #define ARG_CUSTOMER \
-        ARG(TEXT, customer, "WHO", EXPECTED, .about = "a customer ID or email address; a name or phone number lists the IDs") \
+        ARG(TEXT, customer, "WHO", EXPECTED, .about = "a customer ID or email address; a name or phone number lists " \
+                                                      "the matching IDs") \
         ARG(NUMBER, number, "NUMBER", OR, EXPECTED, .name = "case", .about = "the customer of this case, even one without an ID") \
-        ARG(FLAG, exact, .unused_with = "case", .about = "take WHO as a customer ID, whatever else it matches")
+        ARG(FLAG, exact, .unused_with = "case", .about = "treat WHO as a customer ID, even if it matches something " \
+                                                         "else")
 #define ARG_PLANNED \
-        ARG(TEXT, at, "TIME", REQUIRED, .missing = "is required: the time", .about = "when, in the person's time zone; or a span such as 90m") ARG_BY ARG_NOTE
+        ARG(TEXT, at, "TIME", REQUIRED, .missing = "is required: give the time", .about = "a time in the person's time zone, or a duration such as 90m") ARG_BY ARG_NOTE
 #define ARG_CALL(results) \
         ARG_BY_REQUIRED ARG(CHOICE, channel, .choices = "phone|visit|email|chat", .about = "default: phone") \
         ARG(CHOICE, result, .choices = results, .about = "default: spoke for a contact, no-answer for an attempt") \
@@ -73,36 +76,39 @@
         X(ATTEMPT, "attempt", WORK, ANY, EVENT_ATTEMPT, ARG_CALL("no-answer|voicemail|bounced"), \
           "record an unsuccessful attempt; pauses escalation", .example = "12 --by ana --result voicemail") \
         X(PLAN, "plan", WORK, ANY & ~REPLY, EVENT_PLAN, ARG_PLANNED, \
-          "plan a call. Reminders wait until then; afterwards you are asked for the result", \
+          "plan a call. Reminders pause until then, and the caller is asked for the result afterwards", \
           .example = "12 --by ana --at \"Fri 15:00\"") \
         X(APPOINTMENT, "appointment", WORK, ANY & ~REPLY, EVENT_APPOINTMENT, ARG_PLANNED, \
-          "record an appointment with the customer. Escalation pauses until then; afterwards you are asked for the result", \
+          "record an appointment with the customer. Escalation pauses until then, and the caller is asked for the " \
+          "result afterwards", \
           .example = "12 --by ana --at \"Mon 10:00\"") \
         X(CANCEL, "cancel", WORK, ANY & ~REPLY, EVENT_CANCEL, ARG_BY ARG_NOTE, \
           "cancel the appointment. A customer who was sent a confirmation is notified", .example = "12 --by ana") \
         X(MESSAGE, "message", WORK, ANY & ~REPLY, EVENT_MESSAGE, \
-          ARG(TEXT, text, "TEXT", REQUIRED, .missing = "is required: the message", .about = "what the customer reads") ARG_BY, \
-          "write to the customer. It answers their messages, and before a contact counts as an attempt", \
+          ARG(TEXT, text, "TEXT", REQUIRED, .missing = "is required: give the message to send", .about = "the message to the customer") ARG_BY, \
+          "send a message to the customer. This marks their messages as answered. If they have not been reached " \
+          "yet, it also counts as an attempt", \
           .example = "12 --by ana --text \"The part comes on Friday.\"") \
         X(DISMISS, "dismiss", WORK, ANY, EVENT_DISMISS, ARG_BY ARG_NOTE, \
-          "mark the customer's messages as needing no answer", .example = "12 --by ana") \
+          "mark the customer's messages as needing no reply", .example = "12 --by ana") \
         X(MARK, "mark", WORK, ANY, EVENT_CONFIRM, \
           ARG(CHOICE, as, .choices = "yes|no|stop", REQUIRED, .missing = "is required: yes, no or stop", \
-              .about = "yes: it is resolved; no: it is not, which reopens the case; stop: no more messages") ARG_BY, \
-          "record what the customer's message means, or a no by phone, as if they had pressed that button", .example = "12 --by ana --as no") \
+              .about = "yes (resolved), no (not resolved; reopens the case) or stop (send no more messages)") ARG_BY, \
+          "record the customer's answer as yes, no or stop. Use it for a written reply, or for a no given by phone", .example = "12 --by ana --as no") \
         X(UNSUBSCRIBE, "unsubscribe", WORK, ANY & ~REPLY, EVENT_UNSUBSCRIBE, ARG_BY ARG_NOTE, \
-          "stop all messages to the customer's address. It applies to later cases too", \
+          "stop all messages to the customer's address. This also applies to later cases", \
           .example = "12 --by ana --note \"Asked by phone\"") \
         X(UNBLOCK, "unblock", WORK, ANY & ~REPLY, EVENT_UNBLOCK, ARG_BY ARG_NOTE, \
-          "allow messages to a bounced or stopped address again. Only the customer can end their own unsubscription", \
+          "allow messages to a bounced or stopped address again. A customer who unsubscribed must resubscribe " \
+          "themselves", \
           .example = "12 --by ana") \
         X(COMMIT, "commit", WORK, ANY & ~REPLY, EVENT_COMMIT, ARG(TEXT, what, "TEXT", EXPECTED, .about = "what was promised") \
-          ARG(TEXT, due, "TIME", REQUIRED, .missing = "is required: the due time", \
+          ARG(TEXT, due, "TIME", REQUIRED, .missing = "is required: give the due time", \
               .about = "when it is due, such as \"Fri 15:00\" or 2d") ARG_BY, \
-          "record a commitment to the customer. You are reminded until it is kept", \
+          "record a commitment to the customer. Reminders are sent until it is kept", \
           .example = "12 --by ana --what Refund --due \"Fri 15:00\"") \
         X(REFER, "refer", WORK, ANY & ~REPLY, EVENT_REFER, \
-          ARG(PERSON, to, "PERSON", REQUIRED, .missing = "is required: who does it", .about = "a person or a group") \
+          ARG(PERSON, to, "PERSON", REQUIRED, .missing = "is required: name a person or group", .about = "a person or a group") \
           ARG(TEXT, what, "TEXT", EXPECTED, .about = "the task") \
           ARG(TEXT, due, "TIME", EXPECTED, .about = "when it is due, such as \"Fri 15:00\" or 2d") ARG_BY, \
           "refer a task to a colleague or department. The case stays with its owner", \
@@ -110,12 +116,12 @@
         X(KEPT, "kept", WORK, ANY, EVENT_KEPT, ARG_EVENT ARG_BY ARG_NOTE, \
           "mark a commitment as done. --event selects one of several", .example = "12 --by ana") \
         X(RESCHEDULE, "reschedule", WORK, ANY & ~REPLY, EVENT_RESCHEDULE, \
-          ARG(TEXT, due, "TIME", REQUIRED, .missing = "is required: the new due time", .about = "the new due time") ARG_REASON \
+          ARG(TEXT, due, "TIME", REQUIRED, .missing = "is required: give the new due time", .about = "the new due time") ARG_REASON \
           ARG_EVENT ARG_BY, \
           "move a commitment to another time. --event selects one of several", \
           .example = "12 --by ana --due \"Mon 12:00\" --note \"Out of stock\"") \
         X(DECLINE, "decline", WORK, ANY & ~REPLY, EVENT_DECLINE, ARG_REASON ARG_EVENT ARG_BY, \
-          "end a commitment that will not be kept. The case's owner is notified", \
+          "decline a commitment that will not be kept. The case's owner is notified", \
           .example = "12 --by ben --note \"Out of warranty\"") \
         X(CORRECT, "correct", WORK, ANY & ~REPLY, EVENT_CORRECT, \
           ARG(TEXT, phone, "NUMBER", .about = "the correct phone number") \
@@ -123,11 +129,11 @@
           ARG(TEXT, name, "NAME", .about = "the correct name") ARG_BY ARG_NOTE, \
           "correct the customer's phone number, email address or name", .example = "12 --by ana --phone \"+49 30 901820\"") \
         X(ESCALATE, "escalate", WORK, ANY & ~REPLY, EVENT_ESCALATE, \
-          ARG(TEXT, note, "WHY", REQUIRED, .missing = "is required: what they can help with", \
+          ARG(TEXT, note, "WHY", REQUIRED, .missing = "is required: say what the manager can help with", \
               .about = "what the manager can help with") ARG_BY, \
           "ask the next manager for help now", .example = "12 --by ana --note \"Needs a refund\"") \
         X(NOTE, "note", WORK, ANY, EVENT_NOTE, \
-          ARG(TEXT, note, "TEXT", REQUIRED, .missing = "is required: the text", .about = "the text") ARG_BY, \
+          ARG(TEXT, note, "TEXT", REQUIRED, .missing = "is required: give the text of the note", .about = "the text") ARG_BY, \
           "add a note to a case", .example = "12 --by ana --note \"Prefers mornings\"") \
         X(CLAIM, "claim", TEAM, ANY, EVENT_CLAIM, ARG_BY_REQUIRED ARG_NOTE, "take a case that belongs to your group", \
           .example = "12 --by ana") \
@@ -143,21 +149,22 @@
         X(CLOSE, "close", WORK, ANY, EVENT_CLOSE, \
           ARG(CHOICE, outcome, "OUTCOME", REQUIRED, .choices = OUTCOME_NAMES, .about = "how the case ended") ARG_BY \
           ARG(TEXT, cause, "CAUSE", .about = "the root cause, one of outcomes.causes") ARG_NOTE \
-          ARG(AMOUNT, amount, "N", .about = "yearly revenue kept or lost, if not the account's whole value; not a refund") \
+          ARG(AMOUNT, amount, "N", .about = "yearly revenue kept or lost, if it is not the account's whole value " \
+                                            "(this is not a refund)") \
           ARG(TEXT, reference, "TEXT", .about = "an order or ticket number") \
           ARG(TEXT, credit, "TEXT", .about = "the department that helped") \
           ARG(FLAG, may_quote, .about = "the customer agrees to be quoted by name"), \
-          "close a case with an outcome. Outcomes: recovered, partly (these need a contact), lost, declined, " \
+          "close a case with an outcome. Outcomes: recovered and partly (both require a contact), lost, declined, " \
           "wrong-person, already-handled, duplicate, not-a-complaint, unreachable", \
           .example = "12 --by ana --outcome recovered --cause billing") \
         X(AMEND, "amend", WORK, ANY, EVENT_AMEND, \
           ARG(CHOICE, outcome, "OUTCOME", .choices = OUTCOME_NAMES, .about = "as for close; default: unchanged") \
-          ARG(TEXT, cause, "CAUSE", .about = "the root cause; an empty one removes it") \
+          ARG(TEXT, cause, "CAUSE", .about = "the root cause; an empty value removes it") \
           ARG(AMOUNT, amount, "N", .about = "as for close; default: unchanged, or none if the outcome changes") ARG_BY ARG_NOTE, \
           "correct the outcome, cause or amount of a closed case. After a declined commitment, give the same outcome to confirm it", \
           .example = "12 --by ana --cause delivery") \
         X(UNDO, "undo", WORK, ANY, EVENT_UNDO, ARG_BY ARG_EVENT ARG_NOTE, \
-          "undo your last action on a case. After ten minutes only an administrator can, without --by", \
+          "undo your last action on a case. After ten minutes, only an administrator can undo it, by omitting --by", \
           .example = "12 --by ana") \
         X(REOPEN, "reopen", WORK, ANY & ~REPLY, EVENT_REOPEN, ARG_REASON ARG_BY, \
           "reopen a contacted or closed case", .example = "12 --by ana --note \"Still broken\"")
@@ -168,54 +175,57 @@
           "show the health of Kafka, the database and the channels. --check exits with 69 unless healthy", .view = STATUS, \
           .reports_failures = true, .example = "--check") \
         X(OPEN, "open", WORK, CLI | API | WEB, OPEN_CASE, TASK, command_open, OpenArgs, \
-          ARG(ACTOR, by, "PERSON", REQUIRED, .missing = "is required: who enters it", .about = "who enters it") \
-          ARG(TEXT, name, "NAME", REQUIRED, .missing = "is required: the customer's name", .about = "the customer's name") \
-          ARG(TEXT, comment, "TEXT", REQUIRED, .missing = "is required: the complaint", .about = "the complaint") \
+          ARG(ACTOR, by, "PERSON", REQUIRED, .missing = "is required: name the person entering the complaint", .about = "the person entering the complaint") \
+          ARG(TEXT, name, "NAME", REQUIRED, .missing = "is required: give the customer's name", .about = "the customer's name") \
+          ARG(TEXT, comment, "TEXT", REQUIRED, .missing = "is required: describe the complaint", .about = "the complaint") \
           ARG(TEXT, phone, "NUMBER", .about = "the customer's phone number") \
           ARG(TEXT, email, "ADDRESS", .about = "the customer's email address") \
-          ARG(TEXT, customer, "ID", .about = "the customer ID used in the responses; default: found by address, or by number and name") \
+          ARG(TEXT, customer, "ID", .about = "the customer ID used in the responses; default: looked up by email " \
+                                             "address, or by phone number and name") \
           ARG(TEXT, account, "NAME", .about = "the customer's account") \
-          ARG(TEXT, territory, "NAME", .about = "the territory, for the routes") \
+          ARG(TEXT, territory, "NAME", .about = "the territory, used for routing") \
           ARG(CHOICE, severity, "LEVEL", .choices = "low|normal|high|critical", \
-              .about = "default: normal, or that of a more severe rule that matches") \
-          ARG(PERSON, owner, "PERSON", .about = "a person or group; default: as the routes decide") \
-          ARG(TEXT, key, "KEY", .about = "idempotency key: the same key twice opens one case"), \
+              .about = "default: normal, or higher if a matching rule says so") \
+          ARG(PERSON, owner, "PERSON", .about = "a person or group; default: chosen by the routes") \
+          ARG(TEXT, key, "KEY", .about = "idempotency key: repeating the same key opens only one case"), \
           "open a case for a complaint made by phone or in person. It joins or reopens the customer's current case, if any", \
           .view = OPENED, .route = { "cases", "openCase", "Opened", .is_post = true }, \
           .example = "--by ana --name \"Marta Reis\" --phone \"+44 20 7946 0958\" --comment \"Charged twice\"") \
         X(REVIEW_OPEN, "review open", WORK, CLI | WEB, OPEN_CASE, TASK, command_review_open, ReviewOpenArgs, \
           ARG(NUMBER, number, "NUMBER", OPERAND, REQUIRED) ARG_BY, \
-          "open the case of a response on a review list. Its deadline starts now", .view = OPENED, .example = "7 --by ana") \
+          "open a case for a response on a review list. Its deadline starts now", .view = OPENED, .example = "7 --by ana") \
         X(REVIEWS, "reviews", FIND, CLI, ADMINISTER, READ, command_reviews, ReviewsArgs, ARG_LIMIT, \
           "list the responses on review lists, newest first", .view = REVIEWS, .example = "--limit 200") \
         X(CASES, "cases", FIND, CLI | API, READ_CASES, READ, command_cases, CasesArgs, \
           ARG(TEXT, search, "TEXT", .about = "words in the name, account, phone, email or comment, or a case number") \
           ARG(FLAG, open, .about = "only cases that are not closed") \
           ARG(FLAG, overdue, NULL, OR, .about = "only cases that are past their deadline without a contact") \
-          ARG(PERSON, owner, "ID", .about = "only cases of this person or group") \
-          ARG(TEXT, customer, "ID", .about = "only cases of this customer") \
-          ARG(TEXT, account, "NAME", .about = "only cases of this account") \
+          ARG(PERSON, owner, "ID", .about = "only cases owned by this person or group") \
+          ARG(TEXT, customer, "ID", .about = "only this customer's cases") \
+          ARG(TEXT, account, "NAME", .about = "only this account's cases") \
           ARG(TEXT, state, .choices = "open|waiting|overdue|contacted|unresolved|closed", \
               .about = "open: not closed; waiting: not contacted; overdue: waiting past the deadline; unresolved: contacted, " \
                        "and past the resolution deadline") \
-          ARG(UNIT, unit, "NAME", .about = "only cases of this unit") \
+          ARG(UNIT, unit, "NAME", .about = "only cases in this unit") \
           ARG(TEXT, territory, "T", .about = "only cases in this territory") \
           ARG(TEXT, department, "NAME", .about = "only cases about this department") \
-          ARG(TEXT, severity, "LEVEL", .choices = "low|normal|high|critical", .about = "only cases of this severity") \
-          ARG(TEXT, source, "NAME", .about = "only cases of this source, such as staff-entry; !NAME: of any other") \
+          ARG(TEXT, severity, "LEVEL", .choices = "low|normal|high|critical", .about = "only cases with this severity") \
+          ARG(TEXT, source, "NAME", .about = "only cases from this source, such as staff-entry; !NAME excludes a " \
+                                             "source") \
           ARG(TEXT, topic, "NAME", .about = "only cases whose comment has this topic") \
-          ARG(TEXT, period, "PERIOD", .choices = PERIOD_NAMES, .about = "only responses of this period") \
+          ARG(TEXT, period, "PERIOD", .choices = PERIOD_NAMES, .about = "only responses from this period") \
           ARG(TEXT, from, "DAY", .about = "first day of submission") ARG(TEXT, until, "DAY", .about = "last day of submission") \
-          ARG(TEXT, sort, .choices = "newest|urgent|value", .about = "the order; default: newest") ARG_LIMIT \
-          ARG(NUMBER, before, "NUMBER", .api_name = "cursor", .about = "only lower case numbers; see the Link header") ARG_SKIP \
+          ARG(TEXT, sort, .choices = "newest|urgent|value", .about = "the sort order; default: newest") ARG_LIMIT \
+          ARG(NUMBER, before, "NUMBER", .api_name = "cursor", .about = "only cases with a lower number; in the API, " \
+                                                                       "see the Link header") ARG_SKIP \
           ARG(VIEWER, viewer, "PERSON", CLI_ONLY, .name = "for", .about = "use this person's access and language") \
           ARG(CSV, csv, NULL, CLI_ONLY, .about = "export all matches for a spreadsheet"), \
           "list and search cases. --csv exports all matches; --for uses that person's access and language", .view = CASES, .is_filtered = true, \
           .route = { "cases", "listCases", "Case", .is_list = true }, .example = "--overdue --owner ana") \
         X(QUEUE, "queue", FIND, CLI | API, READ_CASES, READ, command_queue, QueueArgs, \
-          ARG(PERSON, person, "PERSON", OPERAND, EXPECTED, .api_name = "person", .about = "default: the token's person") \
+          ARG(PERSON, person, "PERSON", OPERAND, EXPECTED, .api_name = "person", .about = "default: the token's owner") \
           ARG_LIMIT ARG_SKIP, \
-          "show a person's work queue, in working order", .view = QUEUE, .is_filtered = true, \
+          "show a person's work queue, most urgent first", .view = QUEUE, .is_filtered = true, \
           .route = { "queue", "getQueue", "Queue" }, .example = "ana") \
         X(ACCOUNTS, "accounts", FIND, CLI | API, READ_CASES, READ, command_accounts, AccountsArgs, ARG_LIMIT ARG_SKIP ARG_FOR, \
           "list accounts by value at risk", .view = ACCOUNTS, .is_filtered = true, \
@@ -230,8 +240,9 @@
         X(WHY, "why", FIND, CLI, READ_CASES, READ, command_why, WhyArgs, \
           ARG(TEXT, who, "WHO", OPERAND, EXPECTED, .about = "a case number, name, email address, phone number, customer ID or response ID") \
           ARG_LIMIT ARG_SKIP ARG(TEXT, response, "ID", OR, EXPECTED, .about = "only the survey response with this ID") \
-          ARG(TEXT, customer, "ID", OR, EXPECTED, .about = "a customer, also by an ID that looks like a case number") \
-          ARG(SINCE, since, "TIME", .unused_with = "who", .about = "search Kafka from this time, or a duration ago; default: 7d"), \
+          ARG(TEXT, customer, "ID", OR, EXPECTED, .about = "a customer, even if the ID looks like a case number") \
+          ARG(SINCE, since, "TIME", .unused_with = "who", .about = "search Kafka from this time, or for a past " \
+                                                                   "duration such as 2d; default: 7d"), \
           "explain why a customer has not been called. WHO is a case number, name, email address, phone number or ID. " \
           "A case is shown with every rule and route that was tried", .view = WHY, .example = "\"Marta Reis\" --since 30d") \
         X(WHEN, "when", FIND, CLI, READ_CASES, READ, command_when, WhenArgs, ARG_CASE, \
@@ -239,22 +250,24 @@
         X(EXPLAIN, "explain", FIND, CLI, READ_CASES, READ, command_explain, ExplainArgs, ARG_CASE, \
           "show how a case's working time was counted", .view = EXPLAIN, .example = "12") \
         X(STORY, "story", REPORTS, CLI, READ_CASES, READ, command_story, StoryArgs, ARG_CASE ARG_FOR ARG_HTML, \
-          "print a one-page case story for a presentation, beside a similar missed case", .view = STORY, .html = PAGE_STORY_HTML, .example = "12 --html") \
+          "print a one-page case story for a presentation. A similar case that was missed is shown beside it", .view = STORY, .html = PAGE_STORY_HTML, .example = "12 --html") \
         X(SILENCE_EXTEND, "silence extend", TEAM, CLI, ADMINISTER, WRITE, command_silence_extend, SilenceExtendArgs, \
           ARG(NUMBER, number, "NUMBER", OPERAND, REQUIRED) \
           ARG(TEXT, until, "TIME", EXPECTED, .about = "the new end: a time, or a duration from now") \
-          ARG(PERSON, by, "PERSON", EXPECTED, .about = "who is responsible for it"), \
+          ARG(PERSON, by, "PERSON", EXPECTED, .about = "the person responsible for the silence"), \
           "extend a silence", .view = SILENCES, .example = "3 --until 2d --by joe") \
         X(SILENCE_END, "silence end", TEAM, CLI, ADMINISTER, WRITE, command_silence_end, SilenceEndArgs, \
-          ARG(NUMBER, number, "NUMBER", OPERAND, REQUIRED) ARG(PERSON, by, "PERSON", EXPECTED, .about = "who ends it"), \
+          ARG(NUMBER, number, "NUMBER", OPERAND, REQUIRED) ARG(PERSON, by, "PERSON", EXPECTED, .about = "the person ending the silence"), \
           "end a silence and release its held notifications", .view = SILENCES, .example = "3 --by joe") \
         X(SILENCE, "silence", TEAM, CLI, ADMINISTER, WRITE, command_silence, SilenceArgs, \
-          ARG(TEXT, until, "TIME", EXPECTED, .about = "the end: a time such as \"Fri 15:00\", a day, or a span such as 2d") \
+          ARG(TEXT, until, "TIME", EXPECTED, .about = "the end: a time such as \"Fri 15:00\", a day, or a duration " \
+                                                      "such as 2d") \
           ARG(TEXT, reason, "WHY", EXPECTED, .about = "why the notifications are held") \
-          ARG(PERSON, by, "PERSON", EXPECTED, .about = "who is responsible for the silence, and is reminded before it ends") \
-          ARG(TEXT, rule, "NAME", .about = "only cases of this rule") \
-          ARG(TEXT, source, "NAME", .about = "only cases of this source") \
-          ARG(TEXT, territory, "T", .about = "only this territory; a final * is a wildcard") \
+          ARG(PERSON, by, "PERSON", EXPECTED, .about = "the person responsible, who is reminded before the silence " \
+                                                       "ends") \
+          ARG(TEXT, rule, "NAME", .about = "only cases opened by this rule") \
+          ARG(TEXT, source, "NAME", .about = "only cases from this source") \
+          ARG(TEXT, territory, "T", .about = "only this territory; a trailing * is a wildcard") \
           ARG(TEXT, customer, "ID", .about = "only this customer") \
           ARG(UNIT, unit, "NAME", .about = "only cases whose owner is in this unit"), \
           "hold the notifications of matching cases", .view = SILENCES, \
@@ -265,25 +278,26 @@
         X(REPORT, "report", REPORTS, CLI | API | WEB, READ_REPORTS, READ, command_report, ReportArgs, ARG_PERIOD ARG_FOR \
           ARG_FORMATS ARG_GROUPING, \
           "report response times, recovery, revenue and root causes. Groupings: rep, unit, department, territory, " \
-          "rule, source, cause, account, week, month, year, or a labelled field. Periods: 30-days (default), week, month, " \
-          "last-month, quarter, last-quarter, year, last-year, all; --for shows what that person may see", .view = REPORT, \
+          "rule, source, cause, account, week, month, year, or a labelled field. Periods: 30-days (default), week, " \
+          "month, " \
+          "last-month, quarter, last-quarter, year, last-year, all. --for shows only what that person may see", .view = REPORT, \
           .html = PAGE_REPORT_HTML, .csv = "groups", .is_filtered = true, .route = { "report", "getReport", "Report" }, \
           .example = "--period last-month --by unit") \
         X(SCORES, "scores", REPORTS, CLI | API | WEB, READ_REPORTS, READ, command_scores, ScoresArgs, ARG_PERIOD ARG_FOR \
           ARG_FORMATS ARG_GROUPING, \
           "report NPS, CSAT and CES over all responses. Groupings: unit, territory, department, source, day, week, " \
-          "month, quarter, year. Periods as for report", .view = SCORES, .html = PAGE_SCORES_HTML, .csv = "groups", \
+          "month, quarter, year. The periods are the same as for report", .view = SCORES, .html = PAGE_SCORES_HTML, .csv = "groups", \
           .is_filtered = true, .route = { "scores", "getScores", "Scores" }, .example = "--period year --by month") \
         X(TOPICS, "topics", REPORTS, CLI | API, READ_REPORTS, READ, command_topics, TopicsArgs, ARG_PERIOD ARG_FOR, \
           "rank the topics of stored comments. --json also prints each topic's condition", \
           .view = TOPICS, .is_filtered = true, .route = { "topics", "getTopics", "Topics" }, .example = "--period quarter") \
         X(IMPROVEMENT_ADD, "improvement add", REPORTS, CLI | API | WEB, EDIT_IMPROVEMENTS, WRITE, command_improvement_add, \
-          ImprovementAddArgs, ARG(TEXT, title, "TEXT", REQUIRED, .about = "what is to be improved") \
+          ImprovementAddArgs, ARG(TEXT, title, "TEXT", REQUIRED, .about = "what to improve") \
           ARG(PERSON, owner, "PERSON", REQUIRED, .about = "who is responsible") \
           ARG(TEXT, due, "DAY", REQUIRED, .about = "the target date") \
           ARG(TEXT, cause, "NAME", EXPECTED, .about = "the root cause that it addresses") \
           ARG(TEXT, topic, "NAME", OR, EXPECTED, .about = "the comment topic that it addresses") ARG_IMPROVEMENT_DETAILS, \
-          "start an improvement for a root cause or topic. Its owner is notified, and reminded when it is due", \
+          "start an improvement for a root cause or topic. Its owner is notified now and reminded when it is due", \
           .view = IMPROVEMENT, .is_filtered = true, \
           .route = { "improvements", "addImprovement", "Improvement", .is_post = true }, \
           .example = "--title \"Clearer invoices\" --cause billing --owner joe --due 2027-03-31") \
@@ -312,7 +326,7 @@
           .route = { "improvements/{number}", "getImprovement", "Improvement" }, .example = "4") \
         X(IMPROVEMENTS, "improvements", REPORTS, CLI | API, READ_IMPROVEMENTS, READ, command_improvements, ImprovementsArgs, \
           ARG(CHOICE, state, .choices = "open|done|dropped", .about = "only improvements in this state"), \
-          "list improvements, the open ones first", .view = IMPROVEMENTS, .is_filtered = true, \
+          "list improvements, open ones first", .view = IMPROVEMENTS, .is_filtered = true, \
           .route = { "improvements", "listImprovements", "Improvement", .is_list = true }, .example = "--state open") \
         X(DIGEST_SEND, "digest send", REPORTS, CLI, ADMINISTER, WRITE, command_digest_send, DigestSendArgs, ARG_DIGEST, \
           "send an additional digest now", .view = DIGEST_SEND, .example = "ines --of month") \
@@ -320,11 +334,12 @@
           "preview a person's digest. Covers the last full week or month, or the one that ends on --until", .view = DIGEST, \
           .html = PAGE_DIGEST_HTML, .example = "ines --html") \
         X(SIGNALS, "signals", REPORTS, CLI, ADMINISTER, READ, command_signals, SignalsArgs, , \
-          "list sources and accounts that have stopped sending responses, and unusual changes in dissatisfaction", .view = SIGNALS) \
+          "list silent sources and unusual changes in dissatisfaction. Also lists accounts that have stopped " \
+          "sending responses", .view = SIGNALS) \
         X(CHART, "chart", REPORTS, CLI | WEB, READ_REPORTS, READ, command_chart, ChartArgs, \
           ARG(UNIT, name, "UNIT", OPERAND, EXPECTED) ARG(UNIT, unit, "UNIT", OR, EXPECTED, .about = "the same as UNIT") \
           ARG_LIMIT ARG_FOR ARG_FORMATS, \
-          "show a business unit's share of dissatisfied customers over time, with its normal range (control chart)", .view = CHART, .html = PAGE_CHART_HTML, .csv = "points", .is_filtered = true, \
+          "chart a unit's share of dissatisfied customers over time. The control chart also shows the normal range", .view = CHART, .html = PAGE_CHART_HTML, .csv = "points", .is_filtered = true, \
           .example = "South") \
         X(BASELINE, "baseline", REPORTS, CLI | WEB, READ_REPORTS, READ, command_baseline, BaselineArgs, ARG_DAYS ARG_FOR \
           ARG_FORMATS, \
@@ -340,9 +355,9 @@
         X(AWAY, "away", TEAM, CLI | WEB, RECORD_ABSENCE, TASK, command_away, AwayArgs, ARG(ACTOR, person, "PERSON", OPERAND) \
           ARG(TEXT, until, "DAY", .about = "the last day of the absence") \
           ARG(TEXT, from, "DAY", .about = "the first day; default: now") \
-          ARG(PERSON, delegate, "PERSON", .about = "who covers; default: the delegate in people.csv") \
+          ARG(PERSON, delegate, "PERSON", .about = "the person who covers; default: the delegate in people.csv") \
           ARG(FLAG, back, .about = "end the absence"), \
-          "list or record absences and delegates. --until records one with its last day; --back ends it", .view = AWAY, \
+          "list or record absences and delegates. --until records an absence up to that day, and --back ends it", .view = AWAY, \
           .is_filtered = true, .example = "ana --until Friday --delegate ben") \
         X(EXPORT, "export", PRIVACY, CLI, ADMINISTER, TASK, command_export, ExportArgs, ARG_CUSTOMER, \
           "export all data about a customer (GDPR access request)", .view = EXPORT, .example = "--customer c-1042") \
@@ -364,13 +379,14 @@
         X(RETRY, "retry", OPERATIONS, CLI, ADMINISTER, WRITE, command_retry, RetryArgs, \
           ARG(NUMBER, delivery, "DELIVERY", OPERAND, EXPECTED) \
           ARG(FLAG, failed, NULL, OR, EXPECTED, .about = "all failed notifications that are still needed") \
-          ARG(TEXT, channel, "NAME", .about = "with --failed: only those of this channel"), \
+          ARG(TEXT, channel, "NAME", .about = "with --failed: only those on this channel"), \
           "retry failed notifications now", .view = RETRY, .example = "--failed --channel mail") \
         X(SYNC, "sync", OPERATIONS, CLI, ADMINISTER, WRITE, command_sync, SyncArgs, \
           ARG(NUMBER, number, "NUMBER", OPERAND, .about = "only this case") \
-          ARG(FLAG, all, NULL, OR, .about = "closed cases too") \
+          ARG(FLAG, all, NULL, OR, .about = "include closed cases") \
           ARG(TEXT, channel, "NAME", .about = "only to this channel"), \
-          "resend cases to a CRM. Covers the channels with sync = true, and closed cases only with NUMBER or --all", .view = SYNC, .example = "--all --channel crm") \
+          "resend cases to a CRM. Applies to channels with sync = true. Closed cases are sent only with NUMBER or " \
+          "--all", .view = SYNC, .example = "--all --channel crm") \
         X(DEAD_LETTERS, "dead-letters", OPERATIONS, CLI, ADMINISTER, TASK, command_dead_letters, DeadLettersArgs, ARG_LIMIT \
           ARG(NUMBER, leave, "NUMBER", OR, .about = "dismiss this dead letter; it can still be replayed"), \
           "list unreadable records with the reason. --leave dismisses one", .view = DEAD_LETTERS, .example = "--limit 10") \
@@ -380,34 +396,35 @@
           ARG(FLAG, all, NULL, OR, EXPECTED, .about = "all dead letters") \
           ARG(TEXT, source, "NAME", OR, EXPECTED, .about = "read this source's topic again") \
           ARG(TEXT, topic, "TOPIC", OR, EXPECTED, .about = "read this topic again") \
-          ARG(SINCE, since, "TIME", KAFKA_ONLY, .about = "start at this time, or a duration ago") \
+          ARG(SINCE, since, "TIME", KAFKA_ONLY, .about = "start at this time, or go back a duration such as 2d") \
           ARG(OFFSET, partition, "NUMBER", KAFKA_ONLY, .max = INT32_MAX, .about = "only this partition") \
           ARG(OFFSET, from, "OFFSET", KAFKA_ONLY, .about = "the first offset") \
           ARG(OFFSET, to, "OFFSET", KAFKA_ONLY, .about = "stop before this offset"), \
           "process dead letters or Kafka records again", .view = REPLAY, .progress = "Replaying", \
           .example = "--source survey --since 2d") \
         X(AUDIT, "audit", OPERATIONS, CLI, ADMINISTER, TASK, command_audit, AuditArgs, \
-          ARG(SINCE, since, "TIME", .about = "start at this time, or a duration ago; default: one day") \
+          ARG(SINCE, since, "TIME", .about = "start at this time, or go back a duration such as 2d; default: one day") \
           ARG(TEXT, source, "NAME", .about = "only this source") \
-          ARG(FLAG, repair, .about = "open cases and alert for the missing responses") \
+          ARG(FLAG, repair, .about = "open cases and send alerts for the missing responses") \
           ARG(FLAG, dismiss, NULL, OR, .about = "accept the findings and warnings of earlier audits"), \
           "check that every flagged response has reached a person. Exits with 65 if any is missing, or 75 if it could " \
           "not read everything", .view = AUDIT, .progress = "Auditing", \
           .reports_failures = true, .example = "--since 7d") \
         X(PARTITION, "partition", OPERATIONS, CLI, ADMINISTER, TASK, command_partition, PartitionArgs, \
           ARG(TEXT, topic, "TOPIC", OPERAND, REQUIRED) ARG(TEXT, number, "NUMBER", OPERAND, REQUIRED) \
-          ARG(TEXT, from, "beginning|end|OFFSET", EXPECTED, .choices = "beginning|end", .about = "where to continue reading"), \
-          "set a partition's offset. Responses read twice are deduplicated by id", .view = PARTITION, \
+          ARG(TEXT, from, "beginning|end|OFFSET", EXPECTED, .choices = "beginning|end", .about = "where to resume consuming"), \
+          "set a partition's offset. Responses read twice are deduplicated by ID", .view = PARTITION, \
           .example = "survey-responses 0 --from beginning") \
         X(CLUSTER_ACCEPT, "cluster accept", OPERATIONS, CLI, ADMINISTER, TASK, command_cluster_accept, ClusterAcceptArgs, , \
           "accept a replaced Kafka cluster", .view = CLUSTER_ACCEPT) \
         X(MAP_TEST, "map test", SETUP, CLI, ADMINISTER, TASK, command_map_test, MapTestArgs, ARG_CONFIG("DIR") \
           ARG(TEXT, source, "SOURCE", OPERAND, REQUIRED) ARG(TEXT, file, "FILE", OPERAND, EXPECTED) \
           ARG(TEXT, header, "NAME=HEX", .about = "the record header that holds the schema ID") ARG_SHEET, \
-          "test the field mapping and rules on sample records. FILE may be - for standard input; with -c it needs no daemon", .view = MAP_TEST, .example = "-c /etc/closedloop survey response.json") \
+          "test the field mapping and rules on sample records. FILE may be - for standard input. With -c, no daemon " \
+          "is needed", .view = MAP_TEST, .example = "-c /etc/closedloop survey response.json") \
         X(NOTIFY_TEST, "notify test", SETUP, CLI, ADMINISTER, TASK, command_notify_test, NotifyTestArgs, \
           ARG(TEXT, channel, "CHANNEL", OPERAND, REQUIRED) ARG(PERSON, person, "PERSON", OPERAND, REQUIRED) \
-          ARG(FLAG, customer_messages, .about = "instead, send PERSON a sample of each message to the customer") \
+          ARG(FLAG, customer_messages, .about = "send PERSON a sample of each customer message instead") \
           ARG(FLAG, show_message, .about = "also print the raw message"), \
           "send a notification marked [TEST]", .view = NOTIFY_TEST, .example = "mail ana") \
         X(DRILL, "drill", OPERATIONS, CLI, ADMINISTER, WRITE, command_drill, DrillArgs, , \
@@ -420,21 +437,24 @@
           "confirm that the system clock is right. Releases held escalations, and reschedules those that a wrong clock postponed", \
           .view = CLOCK_TRUST) \
         X(TEST, "test", SETUP, CLI, ADMINISTER, TASK, command_test, TestArgs, ARG_CONFIG("DIR"), \
-          "run the scenario tests in stories.d. Uses the files on disk; with -c it needs no daemon", \
+          "run the scenario tests in stories.d. Uses the files on disk. With -c, no daemon is needed", \
           .view = TEST, .example = "-c /etc/closedloop") \
         X(RELOAD, "reload", SETUP, CLI, ADMINISTER, TASK, command_reload, ReloadArgs, \
           ARG(FLAG, plan, .about = "dry run: show the changes and their effects, without applying them") \
           ARG(FLAG, yes, NULL, OR, .about = "confirm a change that removes many people, territories or rules, or names an unknown owner"), \
           "check and activate the configuration files. --plan is a dry run; --yes confirms a large change", .view = RELOAD, .example = "--plan") \
         X(BACKUP, "backup", OPERATIONS, CLI, ADMINISTER, TASK, command_backup, BackupArgs, \
-          ARG(TEXT, file, "FILE", OPERAND, .about = "in a directory that the service may write to, such as /var/lib/closedloop"), \
-          "make and verify an online backup of the database; without FILE, a rotated one", .view = BACKUP, \
+          ARG(TEXT, file, "FILE", OPERAND, .about = "a file in a directory that the service can write to, such as " \
+                                                    "/var/lib/closedloop"), \
+          "make and verify an online backup of the database. Without FILE, the backup goes to backup.directory and " \
+          "old ones are rotated", .view = BACKUP, \
           .example = "/var/lib/closedloop/before-upgrade.db") \
         X(ASSESS, "assess", SETUP, LOCAL, ADMINISTER, CLIENT, command_assess, AssessArgs, \
           ARG(TEXT, file, "FILE", OPERAND, REQUIRED) ARG_HTML ARG(TEXT, score, "COLUMN", .about = "the column with the score") \
           ARG(TEXT, scale, "MIN-MAX", .about = "the scale of the score, from worst to best") \
           ARG(TEXT, threshold, "N", .about = "responses with this score or a worse one need a call, such as 6 for NPS") \
-          ARG(TEXT, question, "TEXT", .about = "if each question has its own row: words from the question that has the score, or all to use every row") \
+          ARG(TEXT, question, "TEXT", .about = "for exports with one row per question: words from the score " \
+                                               "question, or \"all\" to use every row") \
           ARG(TEXT, id, "COLUMN", .about = "the column with the response ID") \
           ARG(TEXT, time, "COLUMN", .about = "the column with the time of the response") \
           ARG(TEXT, customer, "COLUMN", .about = "the column with the customer ID") \
@@ -444,20 +464,21 @@
           ARG(TEXT, currency, "NAME", .about = "the currency of that value") \
           ARG(TEXT, account, "COLUMN", .about = "the column with the account that the value belongs to") \
           ARG(CHOICE, value_per, .choices = "account|case", \
-              .about = "count each account's latest value once (the default), or every response's, such as an order's") \
+              .about = "count each account's latest value once (the default), or the value of every response, such " \
+                       "as an order value") \
           ARG(CHOICE, date_order, .choices = "day-first|month-first", .about = "how to read dates such as 03/04/2026") \
           ARG(NUMBER, minutes, "N", .max = 24 * 60, .about = "minutes of work per call; default: 30") \
           ARG(CHOICE, language, .choices = "en|de|es|fr|pt|ar", .about = "the language of the HTML page") ARG_SHEET \
-          ARG(FLAG, no_quotes, .about = "quote no comments"), \
-          "summarise a survey export, and the calls it would take. Reads CSV, JSON or .xlsx, and needs no daemon or " \
-          "configuration. Columns are detected; \"none\" leaves one out", .view = ASSESS, .html = PAGE_ASSESSMENT_HTML, \
+          ARG(FLAG, no_quotes, .about = "do not quote comments"), \
+          "summarise a survey export and estimate the calls needed. Reads CSV, JSON or .xlsx, and needs no daemon or " \
+          "configuration. Columns are detected automatically; pass \"none\" to leave one out", .view = ASSESS, .html = PAGE_ASSESSMENT_HTML, \
           .example = "export.csv --html") \
         X(INIT, "init", SETUP, LOCAL, ADMINISTER, CLIENT, command_init, InitArgs, \
           ARG(TEXT, directory, "DIR", OPERAND, REQUIRED) \
           ARG(TEXT, sample, "FILE", .about = "take the sample from this CSV, JSON or .xlsx file instead of the topic") ARG_SHEET \
           ARG(TEXT, preset, "NAME", .about = "use this survey platform's field mapping") \
           ARG(TEXT, split, "PATH", .about = "the path of an array of responses in each record, or none") \
-          ARG(FLAG, yes, .about = "ask nothing; use defaults for missing values") \
+          ARG(FLAG, yes, .about = "do not prompt; use defaults for missing values") \
           ARG(TEXT, brokers, "LIST", .about = "Kafka brokers: HOST:PORT, separated by commas") \
           ARG(TEXT, topic, "NAME", .about = "the topic with the survey responses") \
           ARG(TEXT, registry, "URL", .about = "the Schema Registry, for Avro and Protobuf") \
@@ -468,7 +489,8 @@
           ARG(TEXT, score, "PATH", .about = "the path of the score") \
           ARG(TEXT, scale, "MIN-MAX", .about = "from worst to best: 1-5, 5-1 or \"bad|okay|good\"") \
           ARG(TEXT, threshold, "N", .about = "responses with this score or a worse one need a call, such as 6 for NPS") \
-          ARG(TEXT, question, "TEXT", .about = "if each question has its own row: words from the question that has the score, or all to use every row") \
+          ARG(TEXT, question, "TEXT", .about = "for exports with one row per question: words from the score " \
+                                               "question, or \"all\" to use every row") \
           ARG(TEXT, id, "PATH", .about = "the path of the response ID, or none") \
           ARG(TEXT, customer, "PATH", .about = "the path of the customer ID, or none") \
           ARG(TEXT, comment, "PATH", .about = "the path of the comment, or none") \
@@ -483,14 +505,17 @@
           ARG(TEXT, people, "FILE", .about = "a CSV or .xlsx file with the columns id, name, email and manager") \
           ARG(TEXT, territories, "FILE", .about = "a CSV or .xlsx file with the columns territory and owner") \
           ARG(LIST, column, "TABLE.COLUMN=HEADING", \
-              .about = "the heading under which --people or --territories has a column, such as people.id=UPN; repeatable") \
-          ARG(TEXT, rep, "ADDRESS", .about = "who calls the customers that no territory covers: \"Name <address>\", or an ID from --people") \
-          ARG(TEXT, manager, "ADDRESS", .about = "who receives escalations and operational problems") \
+              .about = "the heading of a column in the --people or --territories file, such as people.id=UPN; " \
+                       "repeatable") \
+          ARG(TEXT, rep, "ADDRESS", .about = "the rep who calls customers that no territory covers: \"Name " \
+                                             "<address>\", or an ID from --people") \
+          ARG(TEXT, manager, "ADDRESS", .about = "the manager who is notified of escalations and service problems") \
           ARG(TEXT, notify, "TYPE", .about = "where alerts go: " INIT_CHANNEL_TYPES "; default: " INIT_CHANNEL_DEFAULT) \
           ARG(TEXT, notify_url_file, "FILE", \
               .about = "a file with the URL of the chat channel or webhook that gets the alerts; - is standard input") \
           ARG(TEXT, rep_chat_name, "ID", .about = "the rep's ID in the chat service, for mentions") \
-          ARG(TEXT, manager_chat_name, "ID", .about = "the manager's; for --people, use --column people.chat_name=HEADING") \
+          ARG(TEXT, manager_chat_name, "ID", .about = "the manager's ID in the chat service; with --people, use " \
+                                                      "--column people.chat_name=HEADING") \
           ARG(TEXT, from, "ADDRESS", .about = "the sender address of emails") \
           ARG(TEXT, smtp, "URL", .about = "the mail server: smtp://HOST:PORT or smtps://HOST:PORT") \
           ARG(TEXT, smtp_user, "NAME", .about = "the user name for the mail server") \
@@ -498,16 +523,17 @@
           ARG(TEXT, time_zone, "ZONE", .about = "such as Europe/Berlin; default: this machine's") \
           ARG(TEXT, window, "TIME", .about = "the response deadline, such as \"8 working hours\"; default: 24h") \
           ARG(TEXT, hours, "HOURS", .about = "when reminders and escalations are sent, such as \"Mo-Fr 09:00-17:00\"; default: always") \
-          ARG(FLAG, alert_recent, .about = "also alert for the last three days' responses that are already in the topic") \
+          ARG(FLAG, alert_recent, .about = "also send alerts for responses from the last three days that are " \
+                                           "already in the topic") \
           ARG(CHOICE, webhook, "SIGNATURE", .choices = WEBHOOK_SIGNATURES, \
-              .about = "receive responses by the survey platform's webhook; for alerts, see --notify") \
+              .about = "receive responses through the survey platform's webhook; for alerts, see --notify") \
           ARG(TEXT, poll, "ID", .about = "poll the preset's platform: the survey or form ID, or the Zendesk host") \
           ARG(TEXT, api_host, "HOST", .about = "with --poll: the Salesforce host, or a regional SurveyMonkey host") \
           ARG(TEXT, client_id, "ID", .about = "with --poll: the OAuth client in Zendesk or Salesforce") \
           ARG(TEXT, token_file, "FILE", \
               .about = "with --poll: a file with the token, client secret or Google key; - is standard input") \
-          ARG(FLAG, container, .about = "write settings for a container; the default in our image") \
-          ARG(TEXT, url, "URL", .about = "the URL of the web pages on which reps record calls, and of --webhook") \
+          ARG(FLAG, container, .about = "write settings for a container; the default in the container image") \
+          ARG(TEXT, url, "URL", .about = "the URL of the web pages where reps record calls; also used for --webhook") \
           ARG(TEXT, listen, "ADDRESS:PORT", \
               .about = "where those pages are served; default: 127.0.0.1:8080, which other machines reach only through a proxy"), \
           "create a first configuration from sample responses. Asks for missing values on a terminal; otherwise, or " \
@@ -521,9 +547,10 @@
           ARG(TEXT, file, "FILE", .about = "read this CSV, JSON or .xlsx file instead of Kafka") ARG_SHEET \
           ARG(TEXT, source, "NAME", .about = "only this source; with --file, the source that maps it") \
           ARG(TEXT, react, "PERCENT", .about = "the share of notifications that lead to a call; default: 60") \
-          ARG(TEXT, within, "TIME", .about = "how soon they do; default: \"4 working hours\"") \
+          ARG(TEXT, within, "TIME", .about = "how soon those calls are made; default: \"4 working hours\"") \
           ARG(NUMBER, minutes, "N", .max = 24 * 60, .about = "minutes of work per case; default: 30"), \
-          "simulate a configuration on past responses. A dry run: reads Kafka or a file, sends nothing and needs no daemon", \
+          "simulate a configuration on past responses. This dry run reads Kafka or a file, sends nothing and needs " \
+          "no daemon", \
           .view = REHEARSE, .html = PAGE_REHEARSAL_HTML, .csv = "people", \
           .example = "-c ./new --against /etc/closedloop --from 2027-01-01") \
         X(MODEL_TRAIN, "model train", SETUP, LOCAL, ADMINISTER, CLIENT, command_model_train, ModelTrainArgs, \
@@ -536,7 +563,7 @@
           ARG(TEXT, scale, "MIN-MAX", .about = "the scale of that column, from worst to best") \
           ARG(TEXT, max_score, "N", .about = "this score and worse ones count as dissatisfied") ARG_CONFIG("DIR") \
           ARG(TEXT, source, "NAME", .about = "the source whose responses are read") \
-          ARG(SINCE, since, "TIME", .about = "read Kafka from this time, or a duration ago"), \
+          ARG(SINCE, since, "TIME", .about = "read Kafka from this time, or for a past duration such as 2d"), \
           "train a text model and cross-validate it. Labels come from a column (several in a cell: a|b), from scores, " \
           "or from the causes of closed cases", .view = MODEL_TRAIN, \
           .example = "--file comments.csv --text comment --label topic --output topics.model") \
@@ -544,15 +571,15 @@
           ARG(TEXT, model, "MODEL", REQUIRED, .about = "the model file") \
           ARG(TEXT, file, "FILE", REQUIRED, .about = "a CSV, JSON or .xlsx file with comments") ARG_SHEET \
           ARG(TEXT, text, "COLUMN", REQUIRED, .about = "the column with the comments"), \
-          "label the comments of a file. Prints one line per row, in order", .view = "", \
+          "label the comments in a file. Prints one line per row, in order", .view = "", \
           .example = "--model topics.model --file new.csv --text comment") \
         X(MIGRATE_STORE, "migrate-store", OPERATIONS, LOCAL, ADMINISTER, CLIENT, command_migrate_store, MigrateStoreArgs, \
           ARG(TEXT, from, "FILE", .about = "import this SQLite file into PostgreSQL") \
           ARG(TEXT, to, "FILE", .about = "export PostgreSQL to this new SQLite file") \
           ARG(FLAG, tables, .about = "only create or upgrade the schema") ARG_CONFIG("DIR") \
           ARG(TEXT, postgresql, "CONNECTION", .about = "the connection string; default: store.postgresql"), \
-          "copy the data between SQLite and PostgreSQL. --from imports a SQLite file, --to exports one; both need all " \
-          "daemons stopped. --tables only creates or upgrades the schema, also while daemons run", .view = MIGRATE_STORE, \
+          "copy the data between SQLite and PostgreSQL. --from imports a SQLite file and --to exports one; stop all " \
+          "daemons first. --tables only creates or upgrades the schema, and works while daemons are running", .view = MIGRATE_STORE, \
           .example = "--from /var/lib/closedloop/closedloop.db") \
         X(DOCTOR, "doctor", OPERATIONS, LOCAL, ADMINISTER, CLIENT, command_doctor, DoctorArgs, ARG_CONFIG("FILE"), \
           "check the installation, connections and logins. Works while the daemon is down; \"check\" is an alias", \

@@ -23,7 +23,7 @@
         X(FIRST_CONTACT, "first_contact_seconds", HISTOGRAM, NULL, NULL, CONTACT, \
           "Time from response to first contact.") \
         X(FIGURE, "figure", GAUGE, "figure", "part", NULL,                                                             \
-          "With reports.watched: n, value, low and high of each report statistic, over 30 days.") \
+          "With reports.watched: n, value, low and high of each report statistic over 30 days.") \
         X(RUNGS, "rungs_total", COUNTER, "message", NULL, NULL, \
           "Escalation steps executed, by message.") \
         X(RUNG_LATENESS, "rung_lateness_seconds", HISTOGRAM, NULL, NULL, LATENESS, \
@@ -33,7 +33,7 @@
         X(POSSIBLE_REPEATS, "possible_repeats_total", COUNTER, "channel", NULL, NULL, \
           "Messages resent after an unknown result.") \
         X(CHANNEL_UP, "channel_up", GAUGE, "channel", NULL, NULL, \
-          "1 if the channel's target works.") \
+          "1 if the channel's receiver is working.") \
         X(DELIVERY_SECONDS, "delivery_seconds", HISTOGRAM, "channel", NULL, DELIVERY, \
           "Duration of delivery attempts.") \
         X(OUTBOX_MESSAGES, "outbox_messages", GAUGE, "channel", NULL, NULL, \
@@ -59,7 +59,7 @@
         X(CONFIG_DIFFERS, "config_differs", GAUGE, NULL, NULL, NULL, \
           "With PostgreSQL: 1 if this instance's files are not the active configuration.") \
         X(CLOCK_SKEW, "clock_skew_seconds", GAUGE, NULL, NULL, NULL, \
-          "With PostgreSQL: this clock's lead over the database's.") \
+          "With PostgreSQL: how far this machine's clock is ahead of the database's.") \
         X(BUILD_INFO, "build_info", GAUGE, "version", NULL, NULL, \
           "Always 1.") \
         X(KAFKA_UP, "kafka_up", GAUGE, NULL, NULL, NULL, \
@@ -71,7 +71,7 @@
         X(BACKUP_AGE, "backup_age_seconds", GAUGE, NULL, NULL, NULL, \
           "Time since the last successful backup; +Inf if there was none, NaN with PostgreSQL.") \
         X(CLOCK_JUMP, "clock_jump_total", COUNTER, NULL, NULL, NULL, \
-          "Clock jumps above clock.step, also those suspected at startup.") \
+          "Clock jumps larger than clock.step, including those suspected at startup.") \
         X(RUNGS_HELD, "rungs_held", GAUGE, NULL, NULL, NULL, \
           "Cases whose due steps are held by a suspect clock.") \
         X(POISON, "poison_records", GAUGE, NULL, NULL, NULL, \
@@ -81,7 +81,7 @@
         X(AUDIT_MISSING, "audit_missing", GAUGE, "source", NULL, NULL, \
           "Flagged responses that reached nobody, until repaired or dismissed.") \
         X(AUDIT_WARNINGS, "audit_warnings", GAUGE, "source", NULL, NULL, \
-          "Warnings of the last audit that too many responses cause no alert.") \
+          "Warnings from the last audit that too many responses trigger no alert.") \
         X(AUDIT_AGE, "audit_age_seconds", GAUGE, "source", NULL, NULL, \
           "Time since the last complete audit, or since the source was configured.") \
         X(DEATHS, "deaths_in_a_row", GAUGE, NULL, NULL, NULL, \

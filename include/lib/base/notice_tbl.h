@@ -24,16 +24,16 @@
         X(START_FAILED, ERR, "56043c0425534da4877a6549fa9be16d", \
           "the service cannot start", \
           "A required resource is unavailable; the log line names it.", \
-          "Fix the problem, then run systemctl restart closedloopd.") \
+          "Fix that problem, then run systemctl restart closedloopd.") \
         X(LOOP_FAILED, ERR, "f8c7f6e48c12457f8c820455383853cc", \
           "the event loop failed", \
           "A system call failed, usually for lack of memory or file descriptors.", \
-          "systemd restarts the daemon. If this recurs, check memory and tasks in systemctl status closedloopd, and" \
-          " report it with the preceding log lines.") \
+          "systemd restarts the daemon. If this recurs, check the memory and task counts in systemctl status " \
+          "closedloopd, and report the problem with the preceding log lines.") \
         /* ---- configuration */ \
         X(CONFIG_REFUSED, ERR, "4d832014d0e64420ab56e4ede77126a0", \
-          "the configuration was refused", \
-          "The configuration has errors, each listed with file and line. The daemon does not start.", \
+          "the configuration was rejected", \
+          "The configuration has errors, each listed with its file and line. The daemon does not start.", \
           "Fix the errors, check with closedloopd -t, then run systemctl start closedloopd.") \
         X(RELOADED, NOTICE, "cda0c26801dc4b2f9d9d3753b57e0319", \
           "configuration reloaded", \
@@ -41,39 +41,41 @@
           "No action is needed.") \
         X(RELOAD_REFUSED, ERR, "6243f23e9d4f4086948c2ac01e505288", \
           "reload failed; keeping the previous configuration", \
-          "The new configuration has errors, or it removes so much that an export may be truncated.", \
-          "Fix the files, check with closedloopctl reload --plan, then run closedloopctl reload; --yes confirms a large change. A new credential that " \
-          "only root may read needs systemctl restart closedloopd instead.") \
+          "The new configuration has errors, or it removes so much that an exported file may be truncated.", \
+          "Fix the files, check with closedloopctl reload --plan, then run closedloopctl reload. Add --yes to " \
+          "confirm a large change. For a new credential that only root can read, run systemctl restart closedloopd " \
+          "instead.") \
         X(CATCH_ALL_LEFT, WARNING, "101bcad8697d438db0392f8185cd74a1", \
           "the catch-all owner is unknown or has left", \
-          "The catch-all owner, who gets the cases that match no other route, is not in people.csv today. Their " \
-          "manager, or else an operator, gets these cases if there is one.", \
+          "The catch-all owner, who gets the cases that match no other route, is not currently in people.csv. These " \
+          "cases go to their manager or, failing that, to an operator.", \
           "Name another owner in the last route of closedloopd.conf, then run closedloopctl reload.") \
         X(OPERATORS_LEFT, WARNING, "cf2de85e498d417dbc6fd7239c552cf5", \
           "all operators have left", \
-          "None of the configured operators is in people.csv today, so nobody is notified of problems.", \
+          "None of the configured operators is currently in people.csv, so nobody is notified of problems.", \
           "Add a current employee to operators in closedloopd.conf, then run closedloopctl reload.") \
         X(ROW_FAULTY, NOTICE, "cb81e3489f9a4765aad51767724fd044", \
           "a configuration entry is invalid", \
-          "The entry is skipped or has a fallback. The rest of the configuration applies.", \
-          "Correct that line, or its source if the file is generated, and reload. closedloopctl reload --plan lists every fault.") \
+          "The entry is skipped or replaced by a fallback. The rest of the configuration applies.", \
+          "Correct that line, or its source if the file is generated, and reload. closedloopctl reload --plan lists " \
+          "every invalid entry.") \
         X(HOLIDAYS_END, NOTICE, "0c0860f5f2864473b339d44c8b050293", \
           "a holiday calendar needs new dates", \
           "Holidays after the end of the file count as working days, so cases escalate on them.", \
           "Add the coming year to the file, or remove the file from the configuration, and reload.") \
         X(STORIES_FAIL, WARNING, "308a56e4ff924b9d9c5e2ba955117a2a", \
           "started with failing scenario tests", \
-          "The active configuration fails a scenario test in stories.d. Until that test passes again, reloads " \
-          "only warn of it.", \
+          "The active configuration fails a scenario test in stories.d. Until that test passes again, it does not " \
+          "block reloads.", \
           "Ask the programme manager to correct the rules or the scenario. closedloopctl test runs the tests.") \
         X(PART_KEPT, ERR, "0960029d4dab4cafa8644b1e8aae0cab", \
           "the configuration was partly rejected", \
-          "The daemon started with the last accepted version of the rejected part. No case was reassigned.", \
+          "The daemon started with the last accepted version of the rejected part. No cases were reassigned.", \
           "Fix the listed problems, then run closedloopctl reload.") \
         X(CONFIG_DIFFERS, WARNING, "988a52799beb439d98aeeeebd6beab62", \
           "local configuration differs from the cluster's", \
           "A change becomes active only when every running instance has it. Files are not copied between machines. " \
-          "Alerts continue meanwhile.", \
+          "Alerts are still being sent.", \
           "Deploy the same files to all machines and run closedloopctl reload on each. closedloopctl status shows " \
           "the version of each instance.") \
         X(CONFIG_FOLLOWED, INFO, "ef6f48caea6842c9aaec7b48e2270596", \
@@ -92,8 +94,9 @@
           "Run closedloopctl status on that machine.") \
         X(RESTART_NEEDED, WARNING, "ee176a08641e45c689cd25e3d204c65f", \
           "a restart is needed to apply a change", \
-          "A reload changed options that are read only at startup, or a credential that only root may read has changed.", \
-          "Run systemctl restart closedloopd; a restart loses nothing.") \
+          "A reload changed options that are read only at startup, or a credential that only root can read has " \
+          "changed.", \
+          "Run systemctl restart closedloopd. No data is lost in a restart.") \
         X(CONTROL_GROUP_UNKNOWN, WARNING, "22ae45ec266547579781d4bc36bfc8e8", \
           "the group of the control socket does not exist", \
           "control.group names an unknown system group. Only root and the daemon's user can use closedloopctl.", \
@@ -113,7 +116,7 @@
           " wrong.", \
           "Check timedatectl here and on the database server.") \
         X(DATABASE_CLOCK, WARNING, "e5c7d1d3fd484fb8adaa3ff8ababa092", \
-          "the database's clock is in doubt", \
+          "the database server's clock may be wrong", \
           "The database clock jumped by more than clock.step, or a standby with a different time took over. " \
           "Reminders and escalations are held for at most clock.hold; alerts are still sent.", \
           "Check timedatectl on the database server. Correct the clock, or confirm it with closedloopctl clock " \
@@ -124,24 +127,25 @@
           "sending notifications based on lost data.", \
           "systemd restarts the daemon. docs/operations/high-availability.md describes what is missing after such a loss.") \
         X(CLOCK_DOUBT, WARNING, "e77a4252afb94a728a194c563c53cb11", \
-          "the machine's clock is in doubt", \
-          "The unsynchronised clock jumped by more than clock.step, or after a boot it is before or far beyond the " \
-          "last time in the database. Reminders and escalations are held for at most clock.hold; alerts are still " \
+          "this machine's clock may be wrong", \
+          "The unsynchronised clock jumped by more than clock.step, or after a boot it is behind or far ahead of " \
+          "the latest time in the database. Reminders and escalations are held for at most clock.hold; alerts are " \
+          "still " \
           "sent.", \
           "Check timedatectl. Correct the clock, preferably with systemd-timesyncd or chrony, or confirm it with " \
           "closedloopctl clock trust.") \
         X(CLOCK_AGAIN, NOTICE, "490499f1878242ad8d6a415882e812ec", \
-          "the machine's clock is trusted again", \
+          "this machine's clock is trusted again", \
           "The clock was synchronised, set back or confirmed by an operator, or clock.hold has passed.", \
-          "Held notifications are now sent once, marked as late. If nobody corrected the clock, check timedatectl.") \
+          "Held notifications are now sent, marked as late. If nobody corrected the clock, check timedatectl.") \
         X(CLOCK_SET, NOTICE, "6765f8b6c83641eca0f434f6b0127dfa", \
-          "the machine's clock was set", \
+          "this machine's clock was adjusted", \
           "Time synchronisation stepped the clock by more than clock.step.", \
           "If this recurs, look for the cause of the drift with journalctl -u systemd-timesyncd or journalctl -u " \
           "chrony.") \
         /* ---- store */ \
         X(STORE_TAKEN, ERR, "efbf8a2060744de1bb594d56b12e42c9", \
-          "database is locked by another process", \
+          "the database is locked by another process", \
           "A second closedloopd or another tool has the database file open.", \
           "Find the process with fuser -v FILE and stop it. While the daemon runs, use closedloopctl or query a " \
           "backup.") \
@@ -164,14 +168,14 @@
           "Reinstall the newer version, restore a backup from before the upgrade, fix the owner and mode, or give " \
           "the changed policy a new version.") \
         X(FAILURE_UNREPORTED, WARNING, "7084c652f78e493ba2236cf0a1efef28", \
-          "could not notify the operators that the daemon stops", \
-          "The channel failed, or the stamp file that limits this notice to one a day could not be kept.", \
-          "Fix the database error that the log shows before this line. Monitor the daemon from outside too: see " \
+          "could not notify operators that the daemon has stopped", \
+          "The channel failed, or the stamp file that limits this notification to one a day could not be written.", \
+          "Fix the database error that the log shows before this line. Also set up external monitoring; see " \
           "docs/operations/monitoring.md.") \
         X(STORE_WAITING, ERR, "6a5137d6be964af19871e97bbdcc5aa1", \
-          "the database cannot be written to", \
-          "Consuming is paused; responses wait in Kafka.", \
-          "Fix the cause that closedloopctl status names; the write is retried every 5 seconds.") \
+          "the database is not writable", \
+          "Consuming is paused, and new responses stay in Kafka.", \
+          "Fix the cause shown by closedloopctl status. The write is retried every 5 seconds.") \
         X(STORE_HANGS, ERR, "dba703881dcf4e74a0a73f1f63f7038d", \
           "the database is not responding", \
           "Disk I/O is hanging, or PostgreSQL is not responding or is waiting for its standby. Processing is paused" \
@@ -182,15 +186,16 @@
         X(STORE_LOW, ERR, "b435a9e715b84fe4b44c0772f3e0dac3", \
           "the database's disk is full", \
           "The reserve file (store.ballast) was released, so actions, notifications and escalations continue while " \
-          "its space lasts. Consuming is paused; responses wait in Kafka.", \
+          "its space lasts. Consuming is paused, and new responses stay in Kafka.", \
           "Free at least twice store.ballast on the database's file system. Consuming then resumes automatically.") \
         X(STORE_AGAIN, NOTICE, "84dc9f238f9f4284a5c58362c0910d73", \
-          "the database can be written to again", \
+          "the database is writable again", \
           "The database has recovered and processing has resumed.", \
           "No action is needed.") \
         X(ERASURES_REAPPLIED, NOTICE, "5b0c1d6e8a7f4c39b2e4f1a09d63c7e2", \
-          "erasures and unsubscriptions applied again", \
-          "The database lacked these, usually because it was restored. They were applied before anything was sent.", \
+          "erasures and unsubscriptions reapplied", \
+          "They were missing from the database, usually because it was restored. They were applied before anything " \
+          "was sent.", \
           "No action is needed.") \
         X(ERASURE_JOURNAL_UNREADABLE, WARNING, "3497a4ddd54c4397a84175a216f33d0b", \
           "could not read the erasure journal", \
@@ -201,40 +206,42 @@
         X(RESTORED, WARNING, "9f48037fefaa4c6caeb156792a2b2add", \
           "database restore detected", \
           "The database is a backup or a lagging standby, or was replaced by an empty one. Responses are read again, " \
-          "so alerts may repeat under other case numbers.", \
-          "Repeat the lost actions, and the erasures if the message says so. Enter manually opened cases again, and check systems that store case numbers.") \
+          "so alerts may be repeated under different case numbers.", \
+          "Re-enter the lost actions and manually opened cases, and repeat the erasures if the log line says so. " \
+          "Check any systems that store case numbers.") \
         X(STORE_BACKED_UP, NOTICE, "5c1f0b7d2e9a4c63a8d47e10b6f3925e", \
           "database backed up before a schema upgrade", \
           "The previous release cannot open the upgraded SQLite file, but it can restore this copy. " \
-          "Erasure and retention do not reach the copy.", \
-          "Delete the copy once the upgrade has proved itself.") \
+          "Erasure and retention do not apply to the copy.", \
+          "Delete the copy once you are sure that the upgrade works.") \
         X(STORE_CHECKED, INFO, "b675c3990f444016ba1b7ad0a75449d8", \
-          "the database was checked after the start", \
+          "database integrity check finished", \
           "The background integrity check found no corruption.", \
           "No action is needed.") \
         X(CUSTOMER_FORGOTTEN, NOTICE, "fd3c2d1e5511458fa4d448dd999257e7", \
           "customer data erased", \
-          "The user in the log line ran closedloopctl forget. The customer is not logged.", \
+          "The user in the log line ran closedloopctl forget. The customer's identity is not logged.", \
           "Remove the external copies that the command listed. Repeat the command after restoring an older backup.") \
         X(BACKUP_MADE, NOTICE, "7522a31c1a7a4086896400826ebc5a8a", \
-          "a backup of the database was made", \
+          "database backup completed", \
           "The requested backup was written and verified.", \
           "Copy the backup to another disk.") \
         X(BACKUP_FAILED, ERR, "1ba4f619e4d240e6a02a158099ed5bec", \
-          "a backup of the database failed", \
-          "The target exists, is not writable (the unit allows only /var/lib/closedloop) or is full, or the copy is" \
-          " corrupt. The daemon keeps running. Only a backup to backup.directory makes status unhealthy; after " \
-          "closedloopctl backup FILE, the command and the log report the failure.", \
+          "a database backup failed", \
+          "The target file already exists, its directory is full or not writable (the unit allows only " \
+          "/var/lib/closedloop), or the copy is corrupt. The daemon keeps running. Only a failed backup to " \
+          "backup.directory makes the service unhealthy. If closedloopctl backup FILE fails, the command and the " \
+          "log report it.", \
           "Fix the cause and run closedloopctl backup. A corrupt copy means a corrupt database: check " \
           "journalctl -k and restore the last good backup.") \
         /* ---- Kafka */ \
         X(KAFKA_AGAIN, NOTICE, "a852057fcb5640269e72643a15b54f22", \
           "Kafka is healthy", \
-          "The brokers respond and every partition is being consumed.", \
+          "The brokers are responding and every partition is being consumed.", \
           "No action is needed.") \
         X(KAFKA_UNREACHABLE, WARNING, "ffb685423dcc440d95d05515780651c0", \
           "Kafka cannot be reached", \
-          "No broker in kafka.brokers responds. The brokers are down or blocked by the network or a firewall.", \
+          "No broker in kafka.brokers is responding. The brokers are down or blocked by the network or a firewall.", \
           "Test the connection with nc -vz HOST PORT. The daemon keeps retrying, and loses nothing within the " \
           "topic's retention.") \
         X(KAFKA_DNS, WARNING, "0ff61c33153547b0b6c09cb8412d523c", \
@@ -255,7 +262,7 @@
           " restart. PLAIN over TLS avoids the SCRAM incompatibility.") \
         X(KAFKA_ACL, WARNING, "75a2860e5546426caaf4f54128e61d64", \
           "Kafka authorization failed", \
-          "The user is authenticated but may not read a topic.", \
+          "The user is authenticated but has no permission to read a topic.", \
           "Grant READ and DESCRIBE on the topic in the log line. The daemon keeps retrying.") \
         X(KAFKA_NO_TOPIC, WARNING, "1a50bc5280b14e91ac367bf2d887e576", \
           "a Kafka topic does not exist", \
@@ -265,8 +272,8 @@
           "from the beginning.") \
         X(KAFKA_OFFSET_GONE, ERR, "fb4bd9f531d84418aec647e344603a7d", \
           "Kafka offset out of range", \
-          "The next record expired before it was consumed, or the topic was recreated. After cluster accept, it " \
-          "can also be a source without id, or kafka.acts, whose records could repeat.", \
+          "The next record expired before it was consumed, or the topic was recreated. After cluster accept, this " \
+          "also affects kafka.acts and sources without an ID field, whose records could be processed twice.", \
           "Choose where to resume with closedloopctl partition TOPIC PARTITION --from beginning|end|OFFSET. " \
           "Longer retention prevents expiry.") \
         X(KAFKA_TOPIC_REPLACED, ERR, "65df521fbfea4b5eb41891e81b28339b", \
@@ -274,16 +281,18 @@
           "The last consumed offset now holds a different record or none, so the stored offsets are invalid and the" \
           " partition is paused.", \
           "Find out what happened to the topic, then run closedloopctl partition TOPIC PARTITION --from beginning " \
-          "for each partition. Without an id in the source, known responses alert again.") \
+          "for each partition. If the source has no ID field, responses that were already processed trigger alerts " \
+          "again.") \
         X(KAFKA_OTHER_CLUSTER, ERR, "14bfec6d1d4444b5b203ff3963e059ca", \
-          "Kafka cluster id has changed", \
-          "The stored offsets belong to a different cluster than kafka.brokers. Nothing is consumed.", \
+          "Kafka cluster ID has changed", \
+          "The stored offsets belong to a different cluster from the one in kafka.brokers. Nothing is consumed.", \
           "Correct kafka.brokers. If the cluster was replaced on purpose, run closedloopctl cluster accept, " \
           "which finds the offsets on the new cluster.") \
         X(KAFKA_STUCK, WARNING, "e439e3be1b6b4e43af3c124a9ef12957", \
           "a Kafka partition is stalled", \
           "The partition has unread records, but the client returns neither records nor errors.", \
-          "The daemon reassigns the partition and then recreates the client. If the stall lasts minutes, restart " \
+          "The daemon reassigns the partition and then recreates the client. If the stall lasts several minutes, " \
+          "restart " \
           "the daemon and report the output of closedloopctl status.") \
         X(KAFKA_UNREADABLE, ERR, "6cbf7234330744ec8b5a83ae856aa89f", \
           "a Kafka partition cannot be read", \
@@ -302,7 +311,7 @@
           "records expired before they were read", \
           "The daemon was down or behind for longer than the topic's retention. Those responses are lost." \
           " Consuming continues after the gap.", \
-          "The SQL view v_gap lists every gap. Send those responses again if you can, and increase the topic's" \
+          "The SQL view v_gap lists every gap. Resend those responses if you can, and increase the topic's" \
           " retention. Then run closedloopctl audit --dismiss.") \
         X(PARTITION_PLACED, NOTICE, "4dca1ba360934c03bf3e977297379a2e", \
           "partition offset set by an operator", \
@@ -313,7 +322,7 @@
           "The last consumed record has expired or was compacted away. Consuming continues.", \
           "No action is needed.") \
         X(PARTITION_NEW, INFO, "866fb74774cb458db0ca580a7d77ffc5", \
-          "a partition is read for the first time", \
+          "reading a new partition", \
           "A topic was added to the configuration or has gained partitions. The log line gives the start offset.", \
           "No action is needed.") \
         X(OFFSET_CONFLICT, WARNING, "99d8f4aeb66b478a870b014b1adebe8c", \
@@ -326,18 +335,18 @@
           "An instance joined or left, or the topics changed. The log line gives this instance's partition count.", \
           "No action is needed. An instance without partitions still does all other work.") \
         X(PARTITIONS_LOST, WARNING, "0ace23a15d244d93a6efd72cea9561c2", \
-          "this instance has given up its partitions", \
+          "this instance has released its partitions", \
           "The log line gives the reason. The next owner of the partitions consumes any uncommitted records again.", \
           "The instance rejoins automatically. If this recurs, check the machine's load and network.") \
         X(PARTITIONS_UNREAD, ERR, "715119229bf34ab59d4f9817d9588699", \
           "some partitions are not assigned to any instance", \
           "An unrelated consumer, such as a test installation, uses the same kafka.group and holds these " \
-          "partitions. Their responses wait in Kafka.", \
+          "partitions. Their responses stay unread in Kafka.", \
           "Move that consumer to another group. kafka-consumer-groups --describe --members shows its host.") \
         X(KAFKA_NOT_STARTED, ERR, "74d0c79b5bbd48a693667ddc75f95e23", \
           "a partition is not being read", \
-          "The broker has not answered the offset lookup that comes before the first fetch.", \
-          "Check the connection to the partition leader at its advertised address. The daemon keeps trying and " \
+          "The broker has not replied to the offset request that precedes the first fetch.", \
+          "Check the connection to the partition leader at its advertised address. The daemon keeps retrying and " \
           "skips nothing.") \
         X(KAFKA_TRANSACTION, WARNING, "bc17824abf564a3cb4238bd9f6de90c9", \
           "an open Kafka transaction is blocking responses", \
@@ -347,37 +356,38 @@
           "are normal here, raise kafka.blocked_after.") \
         X(SCHEMA_REGISTRY, ERR, "45f3573411ff493c9d87417495a4922c", \
           "the Schema Registry is unavailable", \
-          "A record needs a schema that is not cached. Its partition waits, and nothing is lost.", \
-          "Check the URL, login and CA in kafka.schema_registry, and proxy.no_proxy. The daemon keeps trying.") \
+          "A record needs a schema that is not cached. Its partition is paused, and nothing is lost.", \
+          "Check the URL, login and CA in kafka.schema_registry, and proxy.no_proxy. The daemon keeps retrying.") \
         X(SCHEMA_ID_AMBIGUOUS, WARNING, "7519079865a8456aa54810e6f64c44b4", \
           "a schema ID names two different schemas", \
           "An 8-byte prefix is read as Apicurio's global ID. If it is a content ID, values may be misread.", \
           "Set kafka.schema_registry.apicurio_ids to the kind that the producers write.") \
         X(MOSTLY_UNREADABLE, WARNING, "144ad887924b483189178552435861eb", \
-          "most records become dead letters", \
-          "Over half of a source's latest records cannot be decoded or have no id, so dissatisfied customers among " \
-          "them cause no alert.", \
+          "most records are unreadable", \
+          "Over half of a source's latest records cannot be decoded or have no ID, so dissatisfied customers among " \
+          "them trigger no alerts.", \
           "List the reasons with closedloopctl dead-letters. Fix the source or the producer, then run closedloopctl" \
           " replay --all.") \
         X(POLL_FAILED, WARNING, "bfeb56427151472dab8090a4c2b8934c", \
           "could not poll a survey platform", \
-          "The platform refuses the request or is unreachable, its pages do not match the source's poll options, or " \
-          "Kafka refuses the responses.", \
-          "Fix the reported error, then reload. The responses wait on " \
+          "The platform rejected the request or is unreachable, its pages do not match the source's poll options, " \
+          "or Kafka rejected the responses.", \
+          "Fix the reported error, then reload. The responses stay on " \
           "the platform, and the next complete poll fetches them.") \
         X(POLL_RECOVERED, NOTICE, "bf951518a2d24f1caad68dd87813dbc2", \
-          "polling a survey platform works again", \
+          "survey platform polling has recovered", \
           "A poll has fetched all responses since the last complete one.", \
           "No action is needed.") \
         X(POLL_RECHECK_FAILED, WARNING, "d6224c5bc5864e689d513f0f5f1ebea9", \
           "the daily recheck of a survey platform is incomplete", \
           "Regular polls continue, but a response that the platform listed late may be missing.", \
-          "The next recheck is within a day. If the requests run out, request larger pages or lower max_age.") \
+          "The next recheck is within a day. If the daily request limit is reached, request larger pages or lower " \
+          "max_age.") \
         X(WEBHOOK_REFUSED, WARNING, "ef2a8767487c4ab3b05903fdb4e502bb", \
-          "a survey webhook was refused", \
+          "a survey webhook was rejected", \
           "The response did not reach Kafka. Status 401 means a wrong secret, or a sender other than your platform.", \
-          "Correct the secret, source.limits.bytes or Kafka, then resend any webhooks that the platform has " \
-          "stopped retrying. The next accepted webhook clears this.") \
+          "Correct the secret, raise source.limits.bytes or fix Kafka, then resend any webhooks that the platform has " \
+          "stopped retrying. The next accepted webhook clears this problem.") \
         X(WEBHOOK_STRAYS, NOTICE, "16a207bfbb634ba78615e154385270b6", \
           "some survey webhooks are being rejected", \
           "A second sender may have the wrong secret, or somebody else is calling the public address.", \
@@ -386,17 +396,17 @@
           "different customers have the same response ID", \
           "The later response was treated as a duplicate and opened no case. Several surveys may share the topic " \
           "and number their responses separately.", \
-          "Make the id composite: list the paths of the survey and the response in fields.id.at, and set " \
+          "Make the ID unique: list the paths of the survey and the response in fields.id.at, and set " \
           "fields.id.join. Reload, then run closedloopctl replay --source NAME --since TIME.") \
         X(CUSTOMER_SHARED, WARNING, "16808741595e43d9ba4d0d0e4e22e20b", \
           "many people share one customer ID", \
           "Responses from different people joined one case, so one call ends the follow-up for all of them. The ID " \
           "may be a placeholder or belong to a company.", \
           "Contact each person and close the case. List a placeholder in fields.customer.placeholders, or map " \
-          "customer to an ID of the person and account to the company.") \
+          "customer to the person's ID and account to the company.") \
         X(KAFKA_NO_GROUP, ERR, "aed8f7b7a3c4455dac1cac940529214b", \
-          "the consumer group cannot be joined", \
-          "The group rejects this instance or has no coordinator. The instance consumes nothing meanwhile.", \
+          "could not join the consumer group", \
+          "The group rejects this instance or has no coordinator. The instance consumes nothing until it has joined.", \
           "Grant READ on the group in kafka.group, and check that __consumer_offsets has leaders. The daemon keeps " \
           "retrying.") \
         X(ACT_REFUSED, WARNING, "893eaf9e1c73484286f453a4118a6222", \
@@ -406,10 +416,10 @@
           "closedloopctl dead-letters shows the reason. After fixing it, run closedloopctl replay NUMBER.") \
         X(ACT_AMBIGUOUS, WARNING, "0edb2e8587644d5aaa196e9531e7ef93", \
           "action record has an ambiguous time", \
-          "A record in kafka.acts gives a time such as 2h, which can be a time of day or a span.", \
+          "A record in kafka.acts gives a time such as 2h, which could be a time of day or a duration.", \
           "Check the time in the case, and make the producer write 02:00, \"in 2h\" or a full timestamp.") \
         X(DIED_OF_RECORD, ERR, "023b4f5711584ccea8a14b188329919a", \
-          "the process died while classifying a record", \
+          "the daemon crashed while classifying a record", \
           "The daemon crashed or was killed while processing this record. The record may be harmless; it is tested " \
           "in a separate process before it is processed again.", \
           "Check systemctl status closedloopd. After oom-kill, allow more memory. Report an unexpected signal with " \
@@ -420,14 +430,14 @@
           "Read the record in Kafka and contact the customer. After an upgrade, retry with closedloopctl replay " \
           "--all. closedloopctl dead-letters --leave NUMBER dismisses this error.") \
         X(MEMORY_LITTLE, WARNING, "07a38a3409654576a2ad6059a9122cbf", \
-          "memory limit is low", \
+          "the memory limit is low", \
           "The unit, its slice or its container allows less than 64 MiB. Queues are at their minimum, and large " \
           "responses or lists may still exceed the limit.", \
           "Run systemctl edit closedloopd, set MemoryMax=64M or more under [Service], and restart.") \
         X(DESCRIPTORS_OUT, ERR, "249e4e59b86c4cb5bdd0fc18e3ab3edf", \
           "out of file descriptors", \
-          "The process or system limit on open files is reached. New connections for notifications and Kafka have " \
-          "to wait.", \
+          "The process or system limit on open files has been reached. New connections for notifications and Kafka are " \
+          "delayed.", \
           "Inspect /proc/PID/fd; the unit sets LimitNOFILE=65536. The daemon recovers when descriptors are free.") \
         X(DESCRIPTORS_AGAIN, NOTICE, "72cfb141f940423e8909cf2f0cd96877", \
           "file descriptors are available again", \
@@ -440,7 +450,8 @@
           "doctor recommends. Otherwise report the output of journalctl -u closedloopd -x.") \
         X(DEAD_LETTERS_DROPPED, WARNING, "9237a29fdad840a4b03467a45b3d6943", \
           "dead-letter payloads dropped from the database", \
-          "Dead letters exceed store.dead_letters and are in no dead-letter topic. Their offsets and reasons are " \
+          "Dead letters exceed store.dead_letters and have not been written to a dead-letter topic. Their offsets " \
+          "and reasons are " \
           "kept, and the records stay in the source topic until they expire.", \
           "Fix the cause shown by closedloopctl dead-letters, set kafka.dead_letters, or raise store.dead_letters.") \
         X(DEAD_LETTERS_FULL, ERR, "8eff21ef96af4e84a0ebdade5320bacd", \
@@ -455,7 +466,7 @@
           "No action is needed.") \
         X(RECORD_SET_ASIDE, WARNING, "7fd629972a6b4c3ba91ea28b74400dbd", \
           "unreadable record dead-lettered", \
-          "The record cannot be decoded, is too large or empty, or lacks the configured id.", \
+          "The record cannot be decoded, is too large or empty, or lacks the configured ID.", \
           "closedloopctl dead-letters shows the reason. If there are many, check the field mapping with " \
           "closedloopctl map test SOURCE FILE.") \
         X(FIELD_MISSING, WARNING, "21b9512c5f684fb2bc1bc789eccd881f", \
@@ -468,29 +479,29 @@
           "Another survey may be writing to the topic, or the survey has changed. The responses are still " \
           "classified.", \
           "If the survey has changed, check with closedloopctl map test SOURCE FILE, correct the field and reload. " \
-          "If the field reappears, it is treated as optional from then on.") \
+          "A field that reappears is treated as optional from then on.") \
         X(TIME_SHIFTED, NOTICE, "dd13b3804f7b4598bd1386e0bfd56c59", \
           "submitted times seem to be in another time zone", \
-          "They differ from Kafka's timestamps by a constant number of hours, so deadlines may be wrong by as much. A " \
-          "connector sends a column without a zone as if its time were UTC.", \
+          "They differ from Kafka's timestamps by a constant number of hours, so deadlines may be off by that " \
+          "amount. Connectors often send a time that has no time zone as if it were UTC.", \
           "Set the source's time_zone to that of the producer. If the times are numbers, also set submitted = " \
           "{ at = \"PATH\"; local = true; }. Then reload.") \
         X(NUMBER_AMBIGUOUS, NOTICE, "f8039fc7caea43fbaba05797e841225f", \
           "a field has ambiguous numbers", \
-          "The producer sends numbers as text, with a point before three digits. Rules, alerts and reports take it for " \
+          "The producer sends numbers as text, with a point before three digits. Rules, alerts and reports read it as " \
           "a decimal point.", \
           "If 1.200 means 1200, set decimal_mark = \",\" on the field, reload, and run closedloopctl replay --source " \
-          "SOURCE --since TIME. If it means 1.2, nothing is wrong; decimal_mark = \".\" ends this hint.") \
+          "SOURCE --since TIME. If it means 1.2, set decimal_mark = \".\" to clear this hint.") \
         X(NOTHING_JUDGED, WARNING, "669aa379f2a2456784905fef082f0c96", \
           "most responses cannot be classified", \
-          "The id or the scores that the rules need are missing or out of range. These responses cause no alert, " \
+          "The ID or the scores that the rules need are missing or out of range. These responses trigger no alerts, " \
           "even from dissatisfied customers.", \
           "Check with closedloopctl map test SOURCE FILE. Correct the mapping, reload, and run closedloopctl replay" \
           " --source SOURCE --since TIME.") \
         X(PASSED_OVER, WARNING, "b815e43d22124857b4d00e8e57659960", \
           "skipped responses have not been replayed", \
           "The responses arrived while the field mapping was wrong. The source's settings have changed since, but " \
-          "these responses have caused no alerts.", \
+          "these responses have triggered no alerts.", \
           "Run the command shown. No alert is sent twice. If it opens no case, check the " \
           "mapping again, or accept the result with closedloopctl audit --dismiss.") \
         X(SCORE_UNREADABLE, WARNING, "e6adbdbf84ec4d07a197cb899437019b", \
@@ -500,16 +511,16 @@
           "Correct the field in its source, reload, then run closedloopctl replay --source SOURCE --since TIME. " \
           "Existing cases keep their owner.") \
         X(TERRITORY_UNKNOWN, WARNING, "13bc7ad08028478385ed4d4f42978be4", \
-          "responses name territories that are not in territories.csv", \
+          "responses have territories that are not in territories.csv", \
           "Their cases go to the owner of a later route.", \
           "Add the territories, or a * row, to territories.csv and reload.") \
         X(OWNER_UNKNOWN, WARNING, "6f0e5c1d9b7a4e2c8d34a1f7c52b90e6", \
-          "responses name owners who are not in people.csv or groups.csv", \
+          "responses have owners who are not in people.csv or groups.csv", \
           "Their cases go to the owner of a later route.", \
           "Add the people and reload, or correct the owners in the system that sends the responses.") \
         X(SHARE_CHANGED, WARNING, "34f84e1bd44046f3a28a506046965af6", \
           "the share of flagged responses is unusual", \
-          "Customer sentiment has changed, or the survey's scale, labels or questions have.", \
+          "Either customer sentiment or the survey's scale, labels or questions have changed.", \
           "Check some responses with closedloopctl map test SOURCE FILE. A restart, or a reload with changed rules " \
           "or paths, resets the baseline.") \
         X(FITS_AGAIN, NOTICE, "3449cd292f364975aa7e5541c992b124", \
@@ -519,7 +530,7 @@
         /* ---- cases */ \
         X(CASE_OPENED, INFO, "e66ebd89f81f480196cd4efb83603f74", \
           "case opened", \
-          "A survey response, a complaint or a signal has opened a case.", \
+          "A survey response, a complaint or a signal opened a case.", \
           "No action is needed. closedloopctl why NUMBER shows the rule and the route.") \
         X(CASE_ESCALATED, INFO, "d353426f5cff49c08add05633b1800f3", \
           "case escalated", \
@@ -535,7 +546,7 @@
           "No action is needed. closedloopctl case NUMBER shows the history.") \
         X(CASE_REOPENED, INFO, "d7c066cfc3704f48b0b6654c19dad434", \
           "case reopened", \
-          "The customer needs a call again.", \
+          "The customer needs another call.", \
           "No action is needed. closedloopctl case NUMBER shows the history.") \
         X(CASE_UNDONE, INFO, "8da835792472436a838b2610b0e53c67", \
           "action undone", \
@@ -548,40 +559,40 @@
         /* ---- messages to people */ \
         X(DELIVERY_FAILED, WARNING, "4ae85d6633484a9d894903b9beb0319a", \
           "a message could not be delivered", \
-          "The receiver is unreachable or reports an error that may pass. The delivery is retried, and falls back to" \
-          " the recipient's next channel after channel.patience at the latest. A message fails after " \
-          "channel.give_up. Unless that option is set, notifications to staff about cases are sent again when the " \
-          "channel works, up to 14 days later.", \
+          "The receiver is unreachable or reports a temporary error. Delivery is retried until channel.give_up, and " \
+          "the recipient's next channel is also tried within channel.patience. If channel.give_up is not set, " \
+          "failed case notifications to staff are resent when the channel recovers, up to 14 days later.", \
           "If this persists, closedloopctl deliveries shows the receiver's error text. If that says \"it may have " \
           "arrived\", raise channel.timeout. After a fix, check the channel with closedloopctl notify test CHANNEL " \
-          "PERSON. A channel with sync = true catches up by itself.") \
+          "PERSON. A channel with sync = true catches up automatically.") \
         X(DELIVERY_REFUSED, WARNING, "28ce9304556943d18b2c6e6a3ef2fd2e", \
           "a message was permanently rejected", \
-          "The receiver rejects the address or the content. A person's next channel, if any, is used at once.", \
+          "The receiver rejects the address or the content. The recipient's next channel, if any, is used immediately.", \
           "closedloopctl deliveries --failed shows the receiver's error text. Fix the channel or address and " \
           "reload, then run closedloopctl retry --failed.") \
         X(CHANNEL_BLOCKED, ERR, "bf4028806f7a4a1483b231e1bf10cb1f", \
           "a channel's login failed or its quota is used up", \
-          "The receiver refuses the login, a permission is missing, or the account has reached its quota. Messages " \
-          "are retried, and also use the recipient's next channel. A message fails after " \
-          "channel.give_up. Unless that option is set, notifications to staff about cases are sent again when the " \
-          "channel works, up to 14 days later.", \
-          "If the detail names a quota or limit, wait for its reset or raise it. Otherwise correct the password, token or " \
+          "The receiver rejects the login, a permission is missing, or the account has reached its quota. Delivery " \
+          "is retried until channel.give_up, and the recipient's next channel is also tried. If channel.give_up is " \
+          "not set, failed case notifications to staff are resent when the channel recovers, up to 14 days later.", \
+          "If the error mentions a quota or limit, raise it or wait for it to reset. Otherwise correct the " \
+          "password, token or " \
           "permission, then reload.") \
         X(PERSON_UNREACHABLE, ERR, "7429a5384ece4e4c8dd6e792badea070", \
           "a person cannot be notified on any channel", \
-          "The person has no channel, or all of their addresses are disabled. Their manager hears of each undelivered alert.", \
+          "The person has no channel, or all of their addresses are disabled. Their manager is notified of each " \
+          "undelivered alert.", \
           "Correct their row in people.csv and reload, then confirm it with closedloopctl notify test CHANNEL " \
           "PERSON.") \
         X(DIGEST_UNDELIVERABLE, NOTICE, "58535d1866454ff09a5dc8ab4b69abce", \
-          "a reader cannot get the digest", \
-          "The digest is sent by email, and this reader has no email channel that works.", \
+          "a recipient cannot receive the digest", \
+          "The digest is sent by email, and this person has no working email channel.", \
           "Give them an email address and channel in people.csv, then reload.") \
         X(WEBHOOK_PAGE, WARNING, "a4bb37ed122544a5894ef3d7a7d7b75f", \
-          "a webhook answers with an HTML page", \
-          "Notifications count as accepted, but a sign-in page or a proxy may have answered in place of the receiver.", \
+          "a webhook responds with an HTML page", \
+          "Notifications count as accepted, but a sign-in page or a proxy may have responded instead of the receiver.", \
           "Check the channel's url and login, then run closedloopctl notify test CHANNEL PERSON. Earlier " \
-          "notifications are not resent: see closedloopctl cases --open. If the receiver normally answers with " \
+          "notifications are not resent; see closedloopctl cases --open. If the receiver normally responds with " \
           "HTML, run closedloopctl audit --dismiss.") \
         X(DELIVERIES_LATE, WARNING, "ebbc2e91dfff4f3da7fd44cbb00f2440", \
           "notifications are late", \
@@ -596,18 +607,19 @@
           "accept the loss with closedloopctl audit --dismiss.") \
         X(SENDER_REFUSED, ERR, "2decf83814c6430bb84f3fc6b1db08ca", \
           "mail servers are rejecting our sender address", \
-          "A mail server rejects our sender address, server or account. The customers' addresses stay in use.", \
+          "A mail server is rejecting emails to customers because of our sender address, server or account. The " \
+          "customers' addresses are not disabled.", \
           "closedloopctl deliveries --failed lists the messages. Check the sender's SPF, DKIM and DMARC records, " \
           "its permission to relay, and block lists, then run closedloopctl retry --failed. This clears when a " \
           "later message does not bounce, or when you run closedloopctl audit --dismiss.") \
         X(CUSTOMERS_UNREACHED, ERR, "2886d64982ef4db88c79d719ad693eda", \
           "messages are not reaching customers", \
-          "The addresses of many customers in a row were invalid or refused, and none was accepted.", \
+          "The addresses of many customers in a row were invalid or rejected.", \
           "closedloopctl case NUMBER shows why. Check the source's email or phone field, " \
           "customer_messages.calling_code, and the relay's DNS. This clears when a " \
           "later message does not bounce, or when you run closedloopctl audit --dismiss.") \
         X(CHANNEL_WORKS, NOTICE, "8fc5b51d4d0748f1931295d6965eac72", \
-          "a channel works again", \
+          "a channel is working again", \
           "The receiver accepted a notification after several failures.", \
           "No action is needed. Queued notifications are being sent.") \
         X(CHANNEL_GONE, ERR, "7c186d84cb274bd48e275e4c38c84db0", \
@@ -620,10 +632,10 @@
         X(OAUTH_FAILED, ERR, "4b54fbb59fd7467d8a6cfd50dd8ce575", \
           "an OAuth token could not be obtained", \
           "The identity provider is unavailable or refuses the client. The previous token is used until it expires; " \
-          "then everything that needs it waits.", \
+          "after that, everything that needs a token is paused.", \
           "The provider's error names the setting to check. After changing a secret, reload.") \
         X(DEAD_LETTER_KEPT, WARNING, "bcebc0e6035d4ddebedfb3cf8ab8efda", \
-          "a dead letter stays in the database", \
+          "a dead letter could not be published", \
           "The dead-letter topic permanently rejects the record because of its size or headers.", \
           "closedloopctl dead-letters still shows the record. Raise the topic's max.message.bytes to accept such " \
           "records.") \
@@ -632,20 +644,20 @@
           "The topic in kafka.dead_letters is missing or not writable, or Kafka is unreachable.", \
           "Create the topic or grant WRITE on it. The records stay in the database and are retried every minute.") \
         X(AUDIT_MISSING, ERR, "db899a67a3ef42d48d662f15cb510811", \
-          "nobody was alerted to some flagged responses", \
+          "some flagged responses triggered no alert", \
           "Kafka has flagged responses that nobody was notified about, and no notification is scheduled.", \
           "Run closedloopctl audit to list them with the cause. Add --repair to send the alerts (first raise " \
           "source.max_age if they are older), or --dismiss to accept the loss, even if Kafka no longer holds the " \
           "records.") \
         X(FUNNEL_IMPLAUSIBLE, WARNING, "e30384ed6b4c448ca2b3ff56617dca59", \
-          "too many responses cause no alert", \
+          "too many responses trigger no alert", \
           "The survey may have changed, or a field mapping, rule or route may be wrong.", \
           "Check a record with closedloopctl map test, fix the cause, reload and run closedloopctl audit. If " \
           "this is intended, run closedloopctl audit --dismiss.") \
         X(AUDIT_MENTION, NOTICE, "363791beebda417cbb14646b727bc644", \
-          "some dissatisfied customers get no call", \
+          "some dissatisfied customers are not being called", \
           "These customers are anonymous, or a rule, a route or source.ignore excludes them.", \
-          "If this is intended, no action is needed. Otherwise closedloopctl audit shows where they are left out.") \
+          "If this is intended, no action is needed. Otherwise closedloopctl audit shows why they are excluded.") \
         X(RECORDS_SKIPPED, NOTICE, "890305eecc73476fb64f447111f5b6c5", \
           "many records are ignored or cannot be classified", \
           "Customers may be skipping the score, another survey may share the topic, or the survey has changed.", \
@@ -655,32 +667,32 @@
           "The survey may be paused, or it no longer writes to the topic.", \
           "Check the survey and its connection to Kafka. If this is intended, no action is needed.") \
         X(CASES_UNNOTIFIED, WARNING, "5e9f337fa302496494de431120eee6c9", \
-          "some cases have no notification for over a week", \
+          "some cases trigger no notification for over a week", \
           "A silence, a calendar, an escalation step's delay or a failing channel is delaying the first notification " \
           "for these cases.", \
           "closedloopctl when NUMBER shows the schedule. End the silence, or correct the calendar or policy and " \
           "reload. If this is intended, run closedloopctl audit --dismiss.") \
         X(SOURCE_REMOVED, WARNING, "c2f37ad9d9c243a4a8eab3dc14150fec", \
           "a source is no longer configured", \
-          "Nothing reads the source's topic, so dissatisfied customers there cause no alert.", \
-          "Restore its file in sources.d and reload; reading resumes where it stopped. If this is intended, run " \
+          "Nothing reads the source's topic, so its dissatisfied customers trigger no alerts.", \
+          "Restore its file in sources.d and reload. Consuming resumes where it stopped. If this is intended, run " \
           "closedloopctl audit --dismiss.") \
         X(AUDIT_INCOMPLETE, WARNING, "5cbaaa61fd834b33baf2c29fcf2576e5", \
           "an audit could not be completed", \
           "Part of the period was not checked, so a lost response could go unnoticed.", \
           "Fix the cause and run closedloopctl audit. Automatic audits are retried.") \
         X(AUDIT_DONE, INFO, "6e3c93a9de1349a187aefdbc9176c067", \
-          "an automatic audit has run", \
+          "audit completed", \
           "Audits run every six hours, after a restore or a change of settings, and while a finding is open.", \
           "No action is needed.") \
         X(INCONSISTENT, WARNING, "94c66276745d4ab99f941718ff2db00b", \
           "some escalations or notifications are stuck", \
           "Open cases have no next escalation step or a mistimed one, or queued notifications have no next attempt.", \
-          "Overdue steps clear by themselves after an outage. If a step is later than the policy allows, check the " \
+          "Overdue steps clear automatically after an outage. If a step is later than the policy allows, check the " \
           "clock and run closedloopctl clock trust. Otherwise reassign the cases with closedloopctl " \
           "assign, which alerts the new owner and restarts their schedule.") \
         X(DRILL_FAILED, WARNING, "76c82a1dd72b4b6c865186606b19d5dd", \
-          "a drill has failed", \
+          "a drill failed", \
           "The synthetic response did not reach its owner, so real alerts may fail too.", \
           "closedloopctl drills shows the last stage reached. Check WRITE permission on the topic and test the " \
           "response with closedloopctl map test, then repeat closedloopctl drill.") \
@@ -689,56 +701,58 @@
           "The topic in kafka.events is missing, not writable or rejects the record size, or Kafka is unreachable.", \
           "Create the topic or grant WRITE on it. Events are queued in the database until it accepts them.") \
         X(EVENTS_AGAIN, NOTICE, "b23704f7d11843fcade0a13acc5a08df", \
-          "case events are written to their topic again", \
+          "case events are being published again", \
           "The topic accepts events again. All queued events are published in order.", \
           "No action is needed.") \
         /* ---- replies by mail */ \
         X(ABSENCES_SKIPPED, ERR, "0ee00d857cd44208a3bad2d66407a131", \
           "an absence file is too large and was skipped", \
-          "The daemon started without this calendar or table. People who are absent according to it get their alerts " \
+          "The daemon started without this calendar or table, so the people listed in it get alerts " \
           "as if they were at work.", \
           "Export a shorter period and run closedloopctl reload, or raise the memory limit (MemoryMax=) and restart.") \
         X(CALENDAR_FAILED, WARNING, "fef050cb838a4912bd0053f2449940f6", \
-          "a calendar of absences cannot be read", \
+          "an absence calendar cannot be read", \
           "The server is unreachable, rejects the request or returns an incomplete calendar. The last good copy " \
-          "stays in use, so new leave is not known.", \
-          "Test the URL with curl, correct absences and reload. The daemon keeps retrying; meanwhile record leave " \
+          "stays in use, so new absences are missed.", \
+          "Test the URL with curl, correct the absences option and reload. The daemon keeps retrying. In the " \
+          "meantime, record absences " \
           "with closedloopctl away.") \
         X(CALENDAR_READ, NOTICE, "075bc3cc605f412ca962f1960e6b1c8c", \
-          "a calendar of absences was read", \
+          "an absence calendar was read", \
           "The calendar is available again, or the number of events that match no person has changed.", \
-          "If closedloopctl away lacks a person, put their name or email address from people.csv into the event's " \
+          "If a person is missing from closedloopctl away, put their name or email address from people.csv in the " \
+          "event's " \
           "title.") \
         X(CALENDAR_EVENT_SKIPPED, WARNING, "d7fdcc23567148efb478985698d81ee9", \
-          "a calendar of absences has an unreadable event", \
-          "The event has an invalid date, rule or time zone and does not count as leave. All other events do.", \
+          "an absence calendar has an unreadable event", \
+          "The event has an invalid date, rule or time zone and is ignored. The other events still apply.", \
           "Correct the event, which is identified by its position in the feed, or use closedloopctl away.") \
         X(INBOX_UNREACHABLE, WARNING, "c30cd391c8bb4ffe9f30d6a4a047c79c", \
-          "the mailbox for replies cannot be reached", \
-          "Connecting to the mail server failed; the log line gives the DNS, TLS or network error. Replies wait in " \
-          "the mailbox.", \
+          "the inbox cannot be reached", \
+          "Connecting to the mail server failed; the log line gives the DNS, TLS or network error. Replies stay in " \
+          "the mailbox until it can be read.", \
           "Test with closedloopctl doctor or openssl s_client -connect HOST:993. The daemon keeps retrying.") \
         X(INBOX_LOGIN, WARNING, "49e570e82136438bafe63f1786ba342c", \
           "the mail server rejected the inbox login", \
-          "The inbox credentials are wrong, or the provider requires OAuth or an app password. Replies wait in the " \
-          "mailbox.", \
+          "The inbox credentials are wrong, or the provider requires OAuth or an app password. Replies stay in the " \
+          "mailbox until it can be read.", \
           "Correct the credentials, then run closedloopctl reload.") \
         X(INBOX_REFUSED, WARNING, "b72805905e06402bbdc28a0e2bf31588", \
           "the inbox folder cannot be opened or updated", \
           "The login succeeded, but the folder is missing, read-only or unavailable. The log line has the server's " \
-          "reply. Replies wait in the mailbox.", \
+          "reply. Replies stay in the mailbox until it can be read.", \
           "Correct the folder and reload, or allow the inbox user to mark messages as read.") \
         X(INSTANCE_GONE, WARNING, "6a07fa20a5fa4d16aed800e6f3db4f81", \
-          "another instance is gone, and its work is taken over", \
+          "taking over from an instance that has stopped", \
           "The instance did not renew its lease within store.lease because it crashed, stalled or lost its network." \
-          " Deliveries that it had in progress are repeated with the same id.", \
+          " Deliveries that it had in progress are repeated with the same ID.", \
           "Failover is automatic. Check that machine's journal and start closedloopd there again.") \
         X(INSTANCE_BACK, WARNING, "0ba93b9ac8db480fb56e380238331479", \
           "this instance lost its lease and has rejoined the cluster", \
-          "The lease was not renewed within store.lease. Other instances took over meanwhile.", \
+          "The lease was not renewed within store.lease. Other instances took over in the meantime.", \
           "If this recurs, find out what stalls the machine or its network, or raise store.lease.") \
         X(INBOX_AGAIN, NOTICE, "7a90db7e0ae447298642a0a12366484c", \
-          "the mailbox for replies is read again", \
+          "the inbox is available again", \
           "The mailbox is available again and waiting replies are being processed.", \
           "No action is needed.") \
         X(ANSWERS_UNREACHABLE, WARNING, "49a7539844474f429a6cfe770547fee9", \
@@ -753,13 +767,13 @@
           "The chat service is available again and waiting replies are being processed.", \
           "No action is needed.") \
         X(MAIL_IGNORED, WARNING, "14b62538702941ae8e2563fddbf3b5f1", \
-          "incoming mail was not applied to a case", \
+          "incoming email was not applied to a case", \
           "The message has no valid reply address, or its sender is not the person that the notification was sent " \
           "to.", \
-          "Find the message in the inbox. If a rep sends from another address, correct people.csv; check that the " \
+          "Find the message in the inbox. If a rep sends from another address, correct people.csv. Also check that the " \
           "mail server keeps the +tag of the reply address.") \
         X(MAIL_BROKEN, ERR, "052041e6c7f8446f99827674c6150086", \
-          "a mail could not be fetched and was skipped", \
+          "an email could not be fetched and was skipped", \
           "The mail server lists the message but cannot return it, usually because it is corrupt. It may be a rep's" \
           " reply. It is now flagged and marked as read.", \
           "Find the flagged message with a mail client. Mark it as unread to retry.")

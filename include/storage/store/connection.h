@@ -63,7 +63,7 @@ const char *store_error(const Store *store);
 const char *store_path(const Store *store); /* "" in memory */
 Text store_library(Arena *arena);           /* Returns the library's name and version: "SQLite 3.40.1". */
 /* The advice to append to an error message for -EUCLEAN. */
-#define STORE_WAY_OUT "The file is kept as it is; restore the last backup: closedloopd --restore BACKUP"
+#define STORE_WAY_OUT "The file was left unchanged. Restore the last backup with closedloopd --restore BACKUP"
 /* Returns -EIO or -EUCLEAN once any call on any connection has had that error, even if its caller ignored it;
  * otherwise 0. Nothing is written after such an error, and the process must exit. store_error() has the message. */
 int store_failure(Store *store);

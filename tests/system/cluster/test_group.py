@@ -56,7 +56,7 @@ def test_split_ownership_a_stall_past_max_poll_interval_during_a_rebalance(env: 
     count(env, group, receivers, produced + kafka.produce(topic, later(answers(60), "after")))
     read_by_two = {assignor: control.communicate(timeout=120)[0].strip() for assignor, control in controls.items()}
     assert read_by_two == {"cooperative-sticky": "1", "range": "0"}, read_by_two
-    env.fault("Instances: one stalls during a rebalance, and wakes up", within=60, over=60, logged="has given up its partitions",
+    env.fault("Instances: one stalls during a rebalance, and wakes up", within=60, over=60, logged="has released its partitions",
               noticed="the others read its partitions; it drops what it had fetched, and joins again")
 
 
@@ -82,7 +82,7 @@ def test_an_instance_without_partitions_is_well_and_does_what_an_operator_asks(e
     await_dealt(group.start().daemons, 1)
     spare = min(group.daemons, key=share)
     assert health(spare) == "ok" and spare.get("/readyz")[0] == 200
-    assert group.offsets() == {(topic, 0): 40} and env.logs().count("is read for the first time") == 1
+    assert group.offsets() == {(topic, 0): 40} and env.logs().count("reading a new partition") == 1
 
     assert spare.ctl("partition", topic, 0, "--from", "beginning")["to"] == 0
     count(env, group, receivers, before)

@@ -382,8 +382,8 @@ def test_the_promises_hold_whatever_fails_of_three_instances_three_brokers_and_t
     for fault, noticed, logged in (
             ("each of three is restarted in turn", "the others read its partitions meanwhile", "consumer group rebalanced"),
             ("one of three is killed, or frozen", "the others take over; what it was sending may come again, with the same id",
-             "its work is taken over"),
-            ("one of three loses the database, Kafka or a receiver", "the others do what it cannot", "has given up its partitions"),
+             "taking over from an instance"),
+            ("one of three loses the database, Kafka or a receiver", "the others do what it cannot", "has released its partitions"),
             ("PostgreSQL stops, is read-only, or fails over to a synchronous standby", "/readyz; answers wait in Kafka",
-             "the database cannot be written to")):
+             "the database is not writable")):
         env.fault(f"Instances: {fault}", noticed, within=60, over=60, logged=logged)

@@ -56,6 +56,6 @@ def test_what_waits_at_one_instance_is_withdrawn_by_another_and_not_sent_after_a
     eventually(lambda: "has rejoined the cluster" in a.log.read_text(), "a is back")
     assert a.stop() == 0
     assert receiver.cases == [1, 4, 4, 5, 6], f"only what was in flight comes twice: {receiver.cases}"
-    assert "another instance is gone" in b.log.read_text()
+    assert "taking over from an instance that has stopped" in b.log.read_text()
     assert database.sql("SELECT name FROM instance") == "b"
     assert b.stop() == 0

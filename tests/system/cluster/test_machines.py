@@ -184,7 +184,7 @@ def test_all_go_by_the_clock_of_the_database_and_doubt_it_together(env: Env):
     eventually(lambda: company.heard("ines", "the files differ on a"), "a's files have differed for an hour")
     assert b.stop() == 0
     b.start()
-    eventually(lambda: "the database's clock is in doubt" in said(b, "status"), "a restart ends no doubt")
+    eventually(lambda: "the database server's clock may be wrong" in said(b, "status"), "a restart ends no doubt")
     assert len(company.heard("ana")) == 4
     b.ctl("clock", "trust")
     eventually(lambda: len(company.heard("ana")) == 5 and not a.ctl("status")["clock"]["in_doubt"], "both believe it")

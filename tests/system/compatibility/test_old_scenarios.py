@@ -150,7 +150,7 @@ def test_an_outdated_scenario_warns_and_still_guards_reloads(env: Env) -> None:
         (folder / name).write_text(text)
         check(78, words)
         (folder / name).write_text(original)
-        check(0, "warning: stories.d/leaver.scn expects what an earlier release did")
+        check(0, "warning: stories.d/leaver.scn expects the behaviour of an earlier release")
     assert "failing scenario tests" not in env.logs()
 
 

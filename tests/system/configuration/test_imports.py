@@ -143,7 +143,7 @@ def test_everything_follows_a_person_whose_id_changes(env: Env) -> None:
 
     renumber(**{who: f"1{n:02}" for n, who in enumerate(company.people)})     # the other files keep the old IDs
     plan = company.output("reload", "--plan")
-    assert "Ana Lima (100), formerly ana;" in plan and not any(words in plan for words in ("gone", "go to others", "routed differently", ": owner"))
+    assert "Ana Lima (100), formerly ana;" in plan and not any(words in plan for words in ("removed", "will be reassigned", "routed differently", ": owner"))
     company.ctl("reload")
     check("100", "101")
     renumber(ana="101", ben="100")
@@ -259,7 +259,7 @@ def test_a_rebuilt_machine_knows_the_people_from_its_database(env: Env) -> None:
     assert "gets its cases" not in restore.stderr
     for _ in range(2):
         company.daemon.start()
-        assert "4 of 13 gone" in json.dumps(company.ctl("status")) and owners(company) == {1: "ana"}
+        assert "4 of 13 removed" in json.dumps(company.ctl("status")) and owners(company) == {1: "ana"}
         eventually(lambda: "partly rejected" in json.dumps([m for m in sent(company) if m["data"]["recipient"]["id"] == "otto"]),
                    "the operator is told, although the export lacks him")
         assert company.daemon.stop() == 0

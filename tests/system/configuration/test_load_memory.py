@@ -147,7 +147,7 @@ def test_more_absences_than_a_reply_can_hold_are_not_listed(env: Env) -> None:
     site = Site(env)
     site.write(leave(repeating(220)))
     done = site.start().ctl("away")
-    assert done.returncode != 0 and "too many absences to list under the memory limit" in done.stderr
+    assert done.returncode != 0 and "too many absences to list within the memory limit" in done.stderr
     assert site.ctl("away", "ben").returncode == 0 and site.daemon.stop() == 0
 
 

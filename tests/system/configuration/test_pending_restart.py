@@ -30,11 +30,11 @@ def test_no_link_is_sent_until_the_pages_are_served(env: Env, database: str) -> 
     status = reload(shop, sections)
     assert status["restart_needed"] == ["web.listen", "web.url"]
     assert [(trouble["problem"], trouble["words"]) for trouble in status["troubles"]] == [
-        ("restart_needed", "until then, notifications have no links; messages to customers wait")]
+        ("restart_needed", "until then, notifications have no links; messages to customers are held")]
 
     shop.produce(complaint("Marta", "ana", mail="marta@example.org"))
     assert shop.listen not in text(shop.mail("ana@example.com", "Marta"))
-    eventually(lambda: "only after a restart" in json.dumps(shop.ctl("deliveries")), "the customer's message waits")
+    eventually(lambda: "a restart is needed to serve" in json.dumps(shop.ctl("deliveries")), "the customer's message waits")
     assert not shop.mails("marta@example.org")
 
     shop.kill()

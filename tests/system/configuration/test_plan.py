@@ -52,14 +52,14 @@ def test_the_plan_names_each_edit_and_its_effect(env: Env):
          "2 responses would NO LONGER be flagged", "Plan: 1 edit, not applied"),
         (rule(when="nps <= 8"), "1 response would newly be flagged"),
         (rule(then="note"), '.then = "call" -> "note"', "3 responses would NO LONGER"),
-        (rule(severity="high"), '.severity = "normal" -> "high"', "3 responses would get another severity"),
+        (rule(severity="high"), '.severity = "normal" -> "high"', "3 responses would get a different severity"),
         ({SOURCE: {"source.fields.nps.at": "answers.score"}}, 'fields.nps.at = "answers.nps" -> "answers.score"', "unclassified 0 4"),
         ({SOURCE: {"source.fields.customer": "client"}}, '"customer.id" -> "client"', "no customer ID 0 3", "simulated alerts 3 0"),
         ({SOURCE: {"source.split": "items"}}, '+ source[survey].split = "items"', "decodes records with the running settings"),
         ({POLICY: {"policy.version": 2, "policy.window": "48h"}}, '~ policy[one-day].window = "24 hours" -> "48h"', "2 edits",
-         "one-day: version 2 is for new cases; open cases keep their version"),
-        ({MAIN: {"retention.comments": "1d"}}, '+ retention.comments = "1d"', "permanently erases comments", "at once in 1 case,"),
-        ({MAIN: {"retention.people": "3d"}}, "permanently erases customer identities", "at once in 0 cases"),
+         "one-day: version 2 applies to new cases; open cases keep their version"),
+        ({MAIN: {"retention.comments": "1d"}}, '+ retention.comments = "1d"', "permanently erases comments", "immediately in 1 case,"),
+        ({MAIN: {"retention.people": "3d"}}, "permanently erases customer identities", "immediately in 0 cases"),
         ({MAIN: {"quiet.quarantine": "30d"}}, '+ quiet.quarantine = "30d"'),
         ({MAIN: {"operators": None}}, '- operators = "ines"'),
         ({MAIN: {"routes": ({"owner": "joe", "mode": "shadow"},)}}, "shadow or too old 0 3", "2 from ana to joe, 1 from ben to joe"),
@@ -74,7 +74,7 @@ def test_the_plan_names_each_edit_and_its_effect(env: Env):
     configure({MAIN: {"retention.people": "1d"}})
     assert daemon.ctl("reload", "--plan")["change"]["edits"] == [
         {"option": "retention.people", "path": "retention.people", "old": None, "new": '"1d"', "note": None}]
-    assert "customer identities from before" in (said := ctl(env, "reload")) and "at once in 1 case," in said, said
+    assert "customer identities from before" in (said := ctl(env, "reload")) and "immediately in 1 case," in said, said
     eventually(lambda: [case["number"] for case in daemon.ctl("cases") if case["forgotten_at"]] == [1], "as announced")
     assert "No changes" in ctl(env, "reload", "--plan")
     assert daemon.stop() == 0

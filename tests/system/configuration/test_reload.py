@@ -44,9 +44,9 @@ def test_half_an_export_hands_no_case_over_neither_by_a_reload_nor_by_a_restart(
     cut(env, "people.csv", 5)
     cut(env, "territories.csv", 1)
     refused = ctl(daemon, "reload")
-    assert refused.returncode == 78 and "8 of 12 gone" in refused.stderr and "reload --yes" in refused.stderr, refused
+    assert refused.returncode == 78 and "8 of 12 removed" in refused.stderr and "reload --yes" in refused.stderr, refused
     plan = ctl(daemon, "reload", "--plan")
-    assert plan.returncode == 0 and "1 go to others: 1 of rep-0" in plan.stdout, plan
+    assert plan.returncode == 0 and "1 will be reassigned: 1 of rep-0" in plan.stdout, plan
     daemon.send(signal.SIGHUP)
     eventually(lambda: daemon.log_tail().count("closedloopctl reload --yes") == 2, "the log says what to type")
     daemon.kill()

@@ -79,7 +79,7 @@ def test_a_gap_never_suppresses_a_call(env: Env):
     configure(env, files("0.6", routes=routes) | {SOURCE: {"source.fields": FIELDS, "source.ignore": "tier != 'live'"}})
     assert map_test(env, {}).endswith("becomes a case for ana")
     configure(env, files("0.6") | {SOURCE: {"source.fields": FIELDS | {"customer": None}}})
-    assert "its source maps none" in map_test(env, {"email": "marta@example.com"})
+    assert "its source does not map one" in map_test(env, {"email": "marta@example.com"})
 
 
 def test_the_next_route_supplies_only_the_owner_and_inform_gets_the_alert(env: Env):
@@ -213,7 +213,7 @@ def test_raising_the_level_of_a_running_daemon(env: Env):
 
     write("0.6")
     plan = ctl(env, "reload", "--plan")
-    for words in ("2 responses would newly be flagged", "no customer ID 1 0", "1 from joe to ana", "goes to inform 0 1"):
+    for words in ("2 responses would newly be flagged", "no customer ID 1 0", "1 from joe to ana", "copy sent to others (inform) 0 1"):
         assert words in plan, plan
     daemon.ctl("reload")
     assert "MISSING" not in run(CTL, "-s", env.folder / "control.sock", "audit").stdout, "the rules of that time count"

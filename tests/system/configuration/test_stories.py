@@ -49,15 +49,15 @@ def test_a_story_says_why_it_fails(env: Env) -> None:
                  "expect case 1 rule is dissatisfied\nexpect case 1 window is Sat 2026-11-14 16:00", ""),
         "notepad": ("\ufeff" + ANAS.replace("\n", "\r\n"), ""),
         "role": (ANSWER + "expect manager gets alert", ":3: expected manager gets alert, got ana gets alert"),
-        "early": (ANAS + "expect ana gets reminder at 23:00", "still to come: ana gets reminder at Fri 2026-11-13 23:00"),
+        "early": (ANAS + "expect ana gets reminder at 23:00", "scheduled: ana gets reminder at Fri 2026-11-13 23:00"),
         "more": (ANSWER, "expected nothing else, got ana gets alert"),
         "words": (ANAS + 'expect it says "nps=2"', 'expected it to say "nps=2", but it says:\n    > '),
         "happy": (FRIDAY + "answer r-1 customer=c nps=9\nexpect case 1 is open", "The last response was satisfied"),
         "field": (FRIDAY + "answer r-1 npss=2", 'has no field "npss"; it has id, '),
         "message": (ANSWER + "expect ana gets alret", 'did you mean "alert"?'),
-        "option": (ANSWER + "expect ana gets alert at=03:00", '"at=" means nothing in this sentence'),
+        "option": (ANSWER + "expect ana gets alert at=03:00", '"at=" is not valid in this statement'),
         "sentence": (FRIDAY + "ana dances", '"ana dances" is not a scenario statement'),
-        "timeless": ("answer r-1 nps=2", "a scenario begins with its time"),
+        "timeless": ("answer r-1 nps=2", "a scenario must begin with a time"),
         "others": (FRIDAY + "reload ../../etc", "uses the configuration that contains it"),
         "endless": (ANSWER + "after 3650 days\n" * 9, "scenario is too large"),
         "flood": (FRIDAY + "every day 999999999999 answers unhappy=999999999999\n1 day passes", "scenario is too large"),
@@ -106,7 +106,7 @@ def test_a_story_that_failed_at_the_start_only_warns_until_it_passes(env: Env) -
     worded = ANSWER + 'expect owner gets alert\nexpect it says "the wording of an earlier release"\n'
     daemon = env.daemon(env.config(kafka, env.topic(kafka), None, {"stories.d/uki.scn": ANAS, "stories.d/words.scn": worded})).start()
     territories, story = daemon.config.with_name("territories.csv"), daemon.config.parent / "stories.d/words.scn"
-    warning = "warning: stories.d/words.scn has failed since the daemon started"
+    warning = "warning: stories.d/words.scn has been failing since the daemon started"
 
     def check() -> tuple[int, str]:
         said, checked = daemon.ask("reload"), subprocess.run([DAEMON, "-t", "-c", daemon.config], capture_output=True, text=True, check=False)

@@ -109,7 +109,7 @@ def test_each_chat_says_later_in_its_own_way_and_is_told_again(env: Env) -> None
     no_secret(daemon)
     assert daemon.stop() == 0
     env.fault("Deliveries: a chat says later, in its own way (Telegram and Discord in the answer's JSON)", over=60, within=60,
-              noticed="the message comes when the chat takes it", logged="asks to wait for")
+              noticed="the message comes when the chat takes it", logged="retry after")
 
 
 def test_a_yes_that_is_not_the_chats_own_is_none(env: Env) -> None:

@@ -169,7 +169,7 @@ def test_the_twilio_recipe_names_the_company_time_and_opt_out_in_two_segments(en
     assert "?unsubscribe" in Page(shop.url + re.search(r"/customer/\S+", sent[0]["Body"])[0]).body
 
     shop.receivers.http("/sms", {"status": 400, "body": '{"code": 21614}', "times": 1}, {"status": 400, "body": '{"code": 21610}'})
-    for number, reason in ((2, "takes no messages"), (3, "has unsubscribed")):
+    for number, reason in ((2, "does not accept messages"), (3, "has unsubscribed")):
         shop.produce(complaint(f"C{number}", "ana", phone=f"07700 90000{number}"))
         shop.dropped(number, reason)
     assert not problems(shop)
@@ -205,7 +205,7 @@ def test_a_number_that_vonage_cannot_route_is_no_problem(env: Env) -> None:
     shop = with_recipe(env, "vonage")
     shop.receivers.http("/sms", {"body": '{"messages": [{"status": "6"}]}'})
     shop.start(complaint("Olga", "ana", phone="+999 7700 900123"))
-    shop.dropped(1, "takes no messages")
+    shop.dropped(1, "does not accept messages")
     assert not problems(shop)
 
 

@@ -202,7 +202,7 @@ def test_a_receiver_that_is_down_is_tried_by_one_send_at_a_time_and_told_of_once
     assert log.count("a message could not be delivered") < 10, "one failure is logged once"
     env.fault("Deliveries: a receiver answers 503 to everything for a while", within=30, over=90,
               noticed="the operators are told once, and once when it is over; closedloopctl status and the metric channel_up say "
-              "so; messages are tried one at a time meanwhile", logged="a channel works again")
+              "so; messages are tried one at a time meanwhile", logged="a channel is working again")
 
 
 def test_what_a_person_cannot_get_over_one_channel_comes_over_the_next_when_patience_ends(env: Env):
@@ -241,7 +241,7 @@ def test_the_receivers_wish_to_wait_is_followed_in_seconds_and_as_a_date(env: En
     crew.stop()
     env.fault("Deliveries: a receiver asks to wait (Retry-After as seconds or as a date)", within=60, over=60,
               noticed="the message arrives when the receiver wanted it, with the same webhook-id",
-              logged="asks to wait")
+              logged="retry after")
 
 
 def test_a_target_that_is_gone_is_not_used_again_until_a_reload(env: Env):
@@ -449,7 +449,7 @@ def test_a_receiver_that_comes_back_is_not_run_over_by_what_has_waited(env: Env)
     eventually(lambda: {d["state"] for d in crew.deliveries("hook-ana")} == {"accepted"}, "all is accepted")
     crew.stop()
     env.fault("Deliveries: a receiver comes back, and hundreds of messages have waited for it", within=120, over="nothing to do",
-              noticed="they come one by one at first, never more at once than in_flight", logged="a channel works again")
+              noticed="they come one by one at first, never more at once than in_flight", logged="a channel is working again")
 
 
 # --- certificates, addresses, proxies
@@ -547,7 +547,7 @@ def test_a_proxy_that_is_configured_is_used_and_what_it_refuses_is_said(env: Env
         {"name": "not-by-proxy", "type": "webhook", "url": "https://crm.test/hook",
          "proxy": f"http://127.0.0.1:{closed.port}"})}})
     crew.daemon.ctl("notify", "test", "by-proxy", "ana")
-    assert f"proxy http://127.0.0.1:{closed.port} refused the login (HTTP 407)" in refusal(crew, "not-by-proxy")
+    assert f"proxy http://127.0.0.1:{closed.port} rejected the login (HTTP 407)" in refusal(crew, "not-by-proxy")
     assert asked == ["http://crm.test/hook", "CONNECT crm.test:443 HTTP/1.1"], asked
     crew.stop()
     env.fault("Deliveries: the channel's proxy refuses", within=60, over="mend the proxy, or the channel's setting",
@@ -564,7 +564,7 @@ def test_what_leads_into_the_own_network_is_refused_without_a_connection(env: En
     crew = Crew(env, {"channels.d/inside.conf": {"channels": channels},
                       "people.csv": people(ana="in-name hook-ana")})
     for name in hosts:
-        assert "is private and not allowed" in refusal(crew, f"in-{name}"), name
+        assert "is private; set private_network" in refusal(crew, f"in-{name}"), name
     crew.tell(UK)
     eventually(lambda: crew.accepted("ana"), "the next channel is used at once")
     assert inside.connections == 0 and six.connections == 0, "somebody was connected to"
@@ -572,7 +572,7 @@ def test_what_leads_into_the_own_network_is_refused_without_a_connection(env: En
     crew.stop()
     env.fault("Deliveries: a webhook's URL leads into the own network", within=60, over="set private_network = true if it is meant",
               noticed="no connection is made, the person's next channel is used, the operators are told",
-              logged="is private and not allowed")
+              logged="is private; set private_network")
 
 
 # --- mail
@@ -631,7 +631,7 @@ def test_a_mailbox_that_does_not_exist_is_not_tried_again(env: Env):
     crew.tell(UK)
     eventually(lambda: len([d for d in crew.daemon.ctl("case", 2)["deliveries"] if d["state"] == "failed"]) == 1, "no channel")
     assert len(list(crew.receivers.records("smtp"))) == 1
-    eventually(lambda: any("cannot be notified of a case" in notice for notice in crew.notices()), "that nothing reaches Ana")
+    eventually(lambda: any("cannot be notified on any channel" in notice for notice in crew.notices()), "that nothing reaches Ana")
     crew.tell(NORTH)
     crew.receivers.await_records(1, "mail")
     crew.stop()

@@ -134,7 +134,7 @@ def test_a_long_retry_after_delays_new_alerts_only_until_it_ends(env: Env) -> No
     for restart in (lambda: team.daemon.ctl("reload"), lambda: (team.daemon.stop(), team.start()), None):
         eventually(lambda: all(30 < seconds_to(row) <= 100 for row in team.await_deliveries(3, "pending")),
                    "all are due when the pause ends", 20)
-        await_trouble(team, "asks to wait")
+        await_trouble(team, "retry after")
         if restart:
             restart()
     assert len(list(receivers.records("http"))) == 1
@@ -187,7 +187,7 @@ def test_a_permission_granted_later_reaches_a_graph_channel_and_inbox(env: Env) 
                 oauth=(oauth_client(env, provider, "send"), oauth_client(env, provider, "read")),
                 inbox=access | {"address": MAILBOX, "oauth": "read", "every": "1 second"}).start()
     team.alert("ana", 10)
-    for permission in ("permissions of oauth", "Mail.ReadWrite"):
+    for permission in ("permissions of OAuth client", "Mail.ReadWrite"):
         await_trouble(team, permission)
     graph.tokens_without_permissions = list(provider.issued)
     team.daemon.ctl("reload")

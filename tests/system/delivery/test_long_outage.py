@@ -216,7 +216,7 @@ def test_a_mail_that_is_rejected_for_a_link_arrives_without_the_comment(env: Env
     daemon.ctl("escalate", 1, "--by", "ana", "--note", f"She quotes {BLOCKED_LINK}")
     eventually(lambda: len(company.mails("joe", "Marta Reis")) == 2, "the request for help is repeated")
     eventually(lambda: all(row["state"] == "accepted" for row in daemon.ctl("deliveries")), "and accepted")
-    assert all("without the customer's words" in row["detail"] for row in daemon.ctl("deliveries")) and daemon.ctl("status")["well"]
+    assert all("without the customer's comments" in row["detail"] for row in daemon.ctl("deliveries")) and daemon.ctl("status")["well"]
 
 
 def test_a_rejected_mail_is_repeated_only_once_and_the_next_channel_gets_all_of_it(env: Env):

@@ -47,7 +47,7 @@ def test_a_token_is_cached_and_renewed_once_after_a_rejection(env: Env) -> None:
     receivers.http("/crm", {"status": 401, "times": 1})
     assert bearer(team, receivers) == provider.issued[1]
     receivers.http("/crm", {"status": 401})
-    assert "permissions of oauth" in refusal(team, "main") and len(provider.issued) == 3
+    assert "permissions of OAuth client" in refusal(team, "main") and len(provider.issued) == 3
     assert team.daemon.stop() == 0
     shown = env.logs() + subprocess.check_output([DAEMON, "-T", "-c", team.daemon.config], text=True, stderr=subprocess.STDOUT)
     assert not any(secret in shown for secret in (CLIENT_SECRET, *provider.issued))
@@ -149,7 +149,7 @@ def test_doctor_names_each_wrong_credential_scope_and_proxy(env: Env) -> None:
         "slack": ({"type": "slack-app", "url": receivers.url("/api/chat.postMessage"), "token": wrong} | LOOPBACK,
                   "fault", "missing_scope: users:read.email"),
         "teams": (crm(receivers, type="teams", oauth="idp"), "warning", "service.flow.microsoft.com"),
-        "proxy": (crm(receivers, proxy=bad_login | {"password": right}), "ok", "can be reached"),
+        "proxy": (crm(receivers, proxy=bad_login | {"password": right}), "ok", "is reachable"),
         "proxy-plain": (crm(receivers, proxy=bad_login), "fault", "proxy.password"),
         "proxy-tunnel": (crm(receivers, url=receivers.url("/crm", "https"), proxy=bad_login), "fault", "proxy.password"),
         "proxy-anonymous": (crm(receivers, proxy=proxy.url), "fault", "proxy.user"),

@@ -63,7 +63,7 @@ def test_recipients_who_keep_timing_out_never_pause_the_channel_and_catch_up_lat
     receivers.await_records(28, path="/crm/*")
     alert_arrives(crew, 10)
     assert not crew.daemon.ctl("status")["well"]
-    assert not any("does not work" in (row["detail"] or "") for row in crew.deliveries("main0"))
+    assert not any("is failing" in (row["detail"] or "") for row in crew.deliveries("main0"))
     receivers.clear()
     eventually(lambda: {row["state"] for row in crew.deliveries("main0")} == {"accepted"}, "the backlog is delivered")
 

@@ -198,7 +198,7 @@ def test_the_default_body_has_the_case_and_a_field_can_address_the_record(env: E
         return [record for record in shop.receivers.records("http") if record["path"].startswith("/orders")]
 
     eventually(lambda: syncs(shop.daemon, "failed") and syncs(shop.daemon, "dropped") and received(), "two have no address")
-    assert "no response of the case has the field" in shop.output("deliveries", "--case", "3")
+    assert "none of the case's responses has the field" in shop.output("deliveries", "--case", "3")
     assert "variable in url" in shop.output("deliveries", "--failed")
     shop.ctl("contact", 1, "--by", "ana")
     eventually(lambda: len(received()) == 2, "the contact is sent")

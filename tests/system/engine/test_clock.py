@@ -175,7 +175,7 @@ def test_clock_set_forward_ten_hours_escalates_nothing_early(env: Env):
     scene.await_kinds("case.opened")
     scene.faults.clock(10 * HOUR)
     doubt = scene.await_doubt()
-    assert doubt["words"].startswith("it was set forward by 10 h"), doubt
+    assert doubt["words"].startswith("the clock was set forward by 10 h"), doubt
     eventually(lambda: scene.clock()["cases_held"] == 1, "its reminder and more would be due")
     assert scene.daemon.metric("closedloop_rungs_held") == 1 and scene.daemon.metric("closedloop_clock_jump_total") == 1
     scene.answer()
@@ -188,9 +188,9 @@ def test_clock_set_forward_ten_hours_escalates_nothing_early(env: Env):
     eventually(lambda: len(scene.operators()) == 2, f"operators heard {scene.operators()}")
     assert scene.daemon.metric("closedloop_rungs_held") == 0
     log = scene.daemon.log.read_text(encoding="utf-8")
-    assert log.count("the machine's clock is in doubt") == 1 and log.count("clock is trusted again") == 1, log
+    assert log.count("this machine's clock may be wrong") == 1 and log.count("clock is trusted again") == 1, log
     env.fault("Time: the clock is set forward by hours", noticed="reminders and escalations are held, operators are told "
-              "and status says so; alerts go on", within=60, over=60, logged="the machine's clock is in doubt")
+              "and status says so; alerts go on", within=60, over=60, logged="this machine's clock may be wrong")
 
 
 def test_clock_that_stays_wrong_holds_rungs_no_longer_than_said(env: Env):
@@ -259,7 +259,7 @@ def test_clock_set_back_ten_hours_tells_nobody_twice_and_skips_nothing(env: Env)
                 if record["answer"] == 200]
     assert len(accepted) == len(set(accepted)) == 5, "three alerts and two reminders, each once"
     env.fault("Time: the clock is set back by hours", noticed="operators are told and status says so; no message comes "
-              "twice", within=60, over="closedloopctl clock trust, or 15 minutes", logged="the machine's clock is in doubt")
+              "twice", within=60, over="closedloopctl clock trust, or 15 minutes", logged="this machine's clock may be wrong")
 
 
 def test_clock_wrong_at_boot_is_seen_by_what_the_store_knows(env: Env):
@@ -272,14 +272,14 @@ def test_clock_wrong_at_boot_is_seen_by_what_the_store_knows(env: Env):
     scene.faults.clock(-10 * HOUR)
     scene.daemon.start()
     doubt = scene.await_doubt()
-    assert "before the newest time in the database" in doubt["words"], doubt
+    assert "behind the latest time in the database" in doubt["words"], doubt
     scene.answer()
     scene.await_kinds("case.opened", "case.opened")     # alerts are not held
     scene.faults.clock(0)
     scene.await_doubt(False)
     eventually(lambda: scene.kinds().count("case.reminded") == 1, "the reminder comes, once")
     env.fault("Time: the clock is wrong at boot", noticed="reminders and escalations are held until it is right, operators "
-              "are told; alerts go on", within=60, over=60, logged="the machine's clock is in doubt")
+              "are told; alerts go on", within=60, over=60, logged="this machine's clock may be wrong")
 
 
 def test_clock_set_forward_while_the_service_is_down_escalates_nothing_early(env: Env):
@@ -292,7 +292,7 @@ def test_clock_set_forward_while_the_service_is_down_escalates_nothing_early(env
         scene.faults.clock(10 * HOUR)
         scene.daemon.start()
         doubt = scene.await_doubt()
-        assert doubt["words"].startswith("it was set forward by 10 h"), doubt
+        assert doubt["words"].startswith("the clock was set forward by 10 h"), doubt
         eventually(lambda: scene.clock()["cases_held"] == 1, "its reminder and more would be due")
     scene.answer()
     scene.await_kinds("case.opened", "case.opened")     # alerts are not held
@@ -306,7 +306,7 @@ def test_clock_set_forward_while_the_service_is_down_escalates_nothing_early(env
     assert set(scene.kinds()) == {"case.opened"}, scene.kinds()     # the kill may have one repeated
     env.fault("Time: the clock is set forward while the service is down", noticed="reminders and escalations are held, "
               "operators are told and status says so; alerts go on", within=60, over=60,
-              logged="the machine's clock is in doubt")
+              logged="this machine's clock may be wrong")
 
 
 def test_clock_ahead_at_boot_or_a_night_without_power_holds_rungs_and_no_alert(env: Env):
@@ -319,7 +319,7 @@ def test_clock_ahead_at_boot_or_a_night_without_power_holds_rungs_and_no_alert(e
     scene.faults.clock(10 * HOUR)       # it says that the night is over
     scene.daemon.start()
     doubt = scene.await_doubt()
-    assert "after the last time in the database" in doubt["words"], doubt
+    assert "ahead of the latest time in the database" in doubt["words"], doubt
     eventually(lambda: scene.clock()["cases_held"] == 1, "its reminder and more would be due")
     scene.answer()
     scene.await_kinds("case.opened", "case.opened")     # alerts are not held
@@ -330,10 +330,10 @@ def test_clock_ahead_at_boot_or_a_night_without_power_holds_rungs_and_no_alert(e
     scene.turns_pass()
     assert scene.kinds() == ["case.opened", "case.opened"], scene.kinds()
     assert not scene.operators(), "on any cold morning the same: nobody is woken for it"
-    assert scene.daemon.log.read_text(encoding="utf-8").count("the machine's clock is in doubt") == 1
+    assert scene.daemon.log.read_text(encoding="utf-8").count("this machine's clock may be wrong") == 1
     env.fault("Time: the clock is ahead at boot, or the machine was off for long", noticed="reminders and escalations are "
               "held until it is synchronised, 15 minutes at most, and status says so; alerts go on", within=60, over=60,
-              logged="the machine's clock is in doubt")
+              logged="this machine's clock may be wrong")
 
 
 def test_an_ordinary_reboot_holds_nothing(env: Env):
@@ -366,12 +366,12 @@ def test_a_move_to_another_machine_raises_no_alarm_and_holds_nothing(env: Env, u
     scene.daemon.start()
     scene.await_kinds("case.opened", "case.reminded")
     assert scene.daemon.ctl("status")["well"] and not scene.operators(), scene.operators()
-    assert "clock is in doubt" not in env.logs()
+    assert "clock may be wrong" not in env.logs()
 
     move(3)
     scene.faults.clock(-HOUR)
     scene.daemon.start()
-    assert "before the newest time in the database" in scene.await_doubt()["words"]
+    assert "behind the latest time in the database" in scene.await_doubt()["words"]
 
 
 def test_clock_that_the_kernel_calls_synchronised_is_not_doubted(env: Env):
@@ -383,7 +383,7 @@ def test_clock_that_the_kernel_calls_synchronised_is_not_doubted(env: Env):
     scene.faults.clock(2 * HOUR)
     scene.await_kinds("case.opened", "case.reminded")
     assert scene.daemon.metric("closedloop_clock_jump_total") == 1 and not scene.clock()["in_doubt"]
-    assert "the machine's clock was set" in scene.daemon.log.read_text(encoding="utf-8")
+    assert "this machine's clock was adjusted" in scene.daemon.log.read_text(encoding="utf-8")
 
 
 def test_clock_set_by_hand_after_timesyncd_had_compared_it_is_doubted(env: Env):

@@ -165,7 +165,7 @@ HOSTILE = {
     "one megabyte": (json.dumps({"response_id": "big", "answers": {"reason": "x" * (1 << 20)}}).encode(), "too long"),
     "depth 10,000": (b'{"a":' * 10000 + b"1" + b"}" * 10000, "nested too deep"),
     "invalid UTF-8": (b'{"response_id":"r\xff\xfe","answers":{"nps":1}}', "not UTF-8"),
-    "duplicate keys": (b'{"response_id":"r-1","answers":{"nps":1,"nps":9}}', "a key stands twice in one object"),
+    "duplicate keys": (b'{"response_id":"r-1","answers":{"nps":1,"nps":9}}', "an object has a duplicate key"),
     "not JSON": (b"response_id=12&nps=3", "not JSON"),
     "half": (b'{"response_id":"r-2","answers":{"nps":1', "not JSON"),
     "empty": (b"", "empty"),
@@ -254,7 +254,7 @@ def test_a_partition_that_is_added_is_found_and_read_from_its_beginning(env: Env
     settled(daemon, produced, receivers)
     check_books(env, daemon, produced, receivers)
     env.fault("Kafka: partitions are added to the topic", noticed="nothing: they are read from their beginning", within=120,
-              over="nothing to do", logged="a partition is read for the first time")
+              over="nothing to do", logged="reading a new partition")
 
 
 def test_latest_is_decided_once_and_kept_over_a_crash(env: Env):
@@ -325,7 +325,7 @@ def test_acts_go_through_the_control_socket_and_are_answered(env: Env):
     receivers.await_records(1)
     reasons = {step["message"]: step["reason"] for step in daemon.ctl("when", 1)["steps"]}
     assert reasons == {"reminder": "after 6 hours, any time",
-                       "window-missed": "after window, any time; not before the owner had 1 hour"}, reasons
+                       "window-missed": "after window, any time; not before the owner has had 1 hour"}, reasons
     tried = daemon.ctl("attempt", 1, "--by", "ana", "--result", "voicemail")
     assert tried["done"] and tried["case"]["attempts"] == 1 and tried["case"]["paused_until"]
     try:

@@ -290,7 +290,7 @@ def test_a_dead_letter_that_no_topic_takes_is_kept_and_holds_up_no_other(env: En
     assert "too large" in daemon.log.read_text(encoding="utf-8")
     assert daemon.stop() == 0
     env.fault("Kafka: a dead letter is too large for the dead-letter topic", within=60, over="nothing to do",
-              noticed="it is kept in the store, dead-letters says so; the others are published", logged="a dead letter stays in the database")
+              noticed="it is kept in the store, dead-letters says so; the others are published", logged="a dead letter could not be published")
 
 
 def test_dead_letters_wait_for_their_topic_and_then_go_out_without_being_asked_to(env: Env):

@@ -117,7 +117,7 @@ def test_a_service_that_dies_again_and_again_says_so(env: Env):
     said = [trouble["what"] for trouble in daemon.ctl("status")["troubles"]]
     assert said == ["memory limit is low", "the service is in a crash loop"], said
     assert daemon.metric("closedloop_deaths_in_a_row") == 3
-    eventually(lambda: "has crashed 3 times" in str(list(receivers.records())), "operators are told")
+    eventually(lambda: "crashed 3 times" in str(list(receivers.records())), "operators are told")
     assert daemon.stop() == 0
     daemon.start()
     assert daemon.metric("closedloop_deaths_in_a_row") == 0, "a stop in good order ends the row"
@@ -154,7 +154,7 @@ def test_a_record_that_was_being_judged_when_memory_ran_out_is_not_set_aside(env
     Books(produced).add_received(receivers.records(), env.secret()).add_store(daemon.store_copy(env.folder / "copy.db")).check()
     env.fault("Memory: the kernel ends the process while it judges a record", within=60, over=60,
               noticed="the record is tried by a process of its own, its partition waits for that; no record is set aside",
-              logged="the process died while classifying a record")
+              logged="the daemon crashed while classifying a record")
 
 
 def cpu_seconds(pid: int) -> float:

@@ -95,7 +95,7 @@ def test_unusable_files_are_refused_and_nothing_is_written(env: Env) -> None:
         (PEOPLE, "Postcode,Rep\n1*,ana\n", (), "--column territories.territory=HEADING"),
         ("UPN\tTitle\na@shop.org\tRep\n", TERRITORIES, ("--column", "people.id=UPN"), "--column people.email=HEADING"),
         (PEOPLE, TERRITORIES, ("--column", "people.id=UPN"), "2  Full Name"),
-        (PEOPLE, TERRITORIES, ("--column", "id=UPN"), "names no column"),
+        (PEOPLE, TERRITORIES, ("--column", "id=UPN"), "is not a known column"),
         (PEOPLE, "territory,owner\n1*,zoe\n", (), "no row of --territories"),
         (PEOPLE, TERRITORIES, ("--rep", "zoe@shop.org"), "add the person"),
     ):

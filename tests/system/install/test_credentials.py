@@ -67,7 +67,7 @@ def test_a_root_only_credential_works_and_its_change_asks_for_a_restart(env: Env
     plan, reload = found.ask("closedloopctl", "reload", "--plan"), found.ask("closedloopctl", "reload")
     assert "No changes" not in plan and all("credentials/link-key: a restart is needed" in said and "0440" in said for said in (plan, reload))
     assert "a restart is needed to apply credentials/link-key" in found.run("closedloopctl", "doctor").stdout
-    eventually(lambda: "still uses the previous secret" in " ".join(found.run("closedloopctl", "status").stdout.split()), "it is a problem")
+    eventually(lambda: "still using the previous secret" in " ".join(found.run("closedloopctl", "status").stdout.split()), "it is a problem")
     assert working_keys(found) == [OLD]
 
     found.ask("systemctl", "restart", UNIT)

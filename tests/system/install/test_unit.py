@@ -431,10 +431,10 @@ def test_a_clock_that_timesyncd_keeps_right_is_believed_and_not_before(env: Env)
     finally:
         found.run("systemctl", "stop", TIMESYNCD)
         found.drop_in(unit=TIMESYNCD)
-    assert "it is synchronised" in found.journal()
+    assert "it has been synchronised" in found.journal()
     env.fault("Time: wrong at boot, until systemd-timesyncd has set it", within=60, over=60, log=found.journal(),
               noticed="status says that the clock is in doubt; reminders and escalations are held until it is synchronised",
-              logged="the machine's clock is trusted again")
+              logged="this machine's clock is trusted again")
 
 
 def clock_finding(found: Machine) -> dict:
@@ -456,7 +456,7 @@ def test_a_clock_that_chrony_keeps_right_is_believed_with_the_drop_in_that_the_u
         clock.stays_in_doubt()
         clock.server.knows_the_time = True
         clock.await_doubt(False)
-        assert "it is synchronised" in found.journal()
+        assert "it has been synchronised" in found.journal()
         assert clock_finding(found)["level"] == "ok"
         found.drop_in()
         finding = clock_finding(found)

@@ -88,7 +88,7 @@ def test_old_rows_of_a_snapshot_raise_no_alarm_and_wait_for_no_call(env: Env) ->
 
     old_rows_send("r", 80)
     assert t.daemon.ctl("audit")["sources"][0]["warning"] is None
-    assert "cause no alert" not in output(t.daemon, "status")
+    assert "trigger no alert" not in output(t.daemon, "status")
     assert "40 open (0 overdue)" in output(t.daemon, "status")
     old_rows_send("c", 160)
     assert "too old to alert" in t.daemon.ctl("audit")["sources"][0]["warning"]

@@ -46,7 +46,7 @@ def test_a_webhook_from_before_the_first_database_connection_survives_a_restart(
     platform.main |= {"store": {"sqlite": None, "postgresql": server.conninfo(), "folder": str(env.folder)}, "kafka.group": platform.topic}
     server.stop()
     platform.daemon = env.daemon(platform.configure("typeform")).start(is_ready=False)
-    eventually(lambda: "no connection to PostgreSQL" in env.logs(), "it waits for the database")
+    eventually(lambda: "could not connect to PostgreSQL" in env.logs(), "it waits for the database")
     assert platform.post(complaint(4)) == 200
     platform.daemon.kill()
     server.start()

@@ -143,7 +143,7 @@ def test_dead_letters_name_the_cause_and_are_replayed_once_it_is_fixed(env: Env)
     consume(t, *map(line, EXPECTED))
     assert reasons(t, 11) == ["looks like Avro or Protobuf; set kafka.schema_registry"] * 11
     assert t.daemon.ctl("map", "test", "survey", SAMPLES / "json_prefix.bin")["id"] == "a-012"
-    eventually(lambda: "most records become dead letters" in env.logs(), "a warning")
+    eventually(lambda: "most records are unreadable" in env.logs(), "a warning")
     assert t.daemon.stop() == 0
     assert "11 of the last 13 records" in output(t.daemon.start(), "status")
 

@@ -45,7 +45,7 @@ def test_an_answer_in_pieces_survives_a_crash_alerts_once_and_is_corrected(env: 
 
     give(form("r-1", 2, customer="c-1", territory="UKI", first="Maria", last="Silva"), raw_line(None, key=b"r-1"),
          *(form(f"o-{i}", 3, customer=f"o-{i}") for i in range(OTHERS)))
-    eventually(lambda: "waits for further parts" in shown(daemon, "why", "--response", f"o-{OTHERS - 1}"), "all is stored")
+    eventually(lambda: "waiting for further parts" in shown(daemon, "why", "--response", f"o-{OTHERS - 1}"), "all is stored")
     assert daemon.ctl("cases") == [] and daemon.ctl("dead-letters") == []
     daemon.kill()
     daemon.start()

@@ -71,7 +71,7 @@ def test_what_a_crm_tells_is_done_or_set_aside_with_the_reason_and_can_be_tried_
 
     reasons = {d["offset"]: (d["dead_letter"], d["reason"]) for d in daemon.ctl("dead-letters")}
     assert {offset: reason for offset, (_, reason) in reasons.items()} == {
-        2: "there is no such case", 3: "nobody in people.csv has this id", 4: "not JSON",
+        2: "there is no such case", 3: "nobody in people.csv has this ID", 4: "not JSON",
         5: "the customer has already been contacted"}, reasons
     eventually(lambda: len(kafka.read(dead)) == 4, "they are in their topic")
     letter = next(r for r in kafka.read(dead) if r["payload"] == json.dumps(note))

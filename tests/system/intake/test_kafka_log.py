@@ -225,7 +225,7 @@ def test_another_cluster_is_not_read_until_somebody_accepts_it(env: Env):
     assert health(daemon) == "ok", "it is remembered"
     env.fault("Kafka: the brokers are another cluster", within=60, over="closedloopctl cluster accept",
               noticed="health other-cluster in status and metrics, operators get a message",
-              logged="Kafka cluster id has changed")
+              logged="Kafka cluster ID has changed")
 
 
 def lag(daemon: Daemon) -> int:
@@ -432,7 +432,7 @@ def test_a_record_that_kills_the_process_also_alone_is_set_aside_unparsed(env: E
     env.fault("Kafka: a record kills the process", within=60, over="nothing to do",
               noticed="a process of its own tries the record; if that dies, too, it is a dead letter with the reason poison, and "
                       "status and operators say so; what is behind it is read",
-              logged="the process died while classifying a record")
+              logged="the daemon crashed while classifying a record")
 
 
 def test_a_process_that_is_killed_sets_no_innocent_record_aside(env: Env):
@@ -463,7 +463,7 @@ def test_dead_letters_wait_for_the_permission_to_write_to_their_topic(env: Env):
     changes["closedloopd.conf"]["kafka.dead_letters"] = dead_topic
     daemon = env.daemon(env.config(kafka, topic, receivers, changes)).start()
     eventually(lambda: read_to(daemon, topic, 25) and daemon.is_settled(), "what is behind them is read")
-    eventually(lambda: "not allowed to write" in daemon.log.read_text(encoding="utf-8"), "the journal says why")
+    eventually(lambda: "no permission to write" in daemon.log.read_text(encoding="utf-8"), "the journal says why")
     assert {d["state"] for d in letters(daemon)} == {"pending"}
     kafka.tool("permit", kafka.folder, dead_topic, secure["user"])
     eventually(lambda: {d["state"] for d in letters(daemon)} == {"published"}, "they go out by themselves", 150)
@@ -471,7 +471,7 @@ def test_dead_letters_wait_for_the_permission_to_write_to_their_topic(env: Env):
     assert daemon.stop() == 0
     store = daemon.store_copy(env.folder / "copy.db")
     Books(good).add_received(receivers.records(), env.secret()).add_store(store).check()
-    env.fault("Kafka: the dead-letter topic may not be written to", within=60, over=150, logged="not allowed to write",
+    env.fault("Kafka: the dead-letter topic may not be written to", within=60, over=150, logged="no permission to write",
               noticed="dead letters stay pending in the store and are published when that is allowed")
 
 

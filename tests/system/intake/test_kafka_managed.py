@@ -131,8 +131,8 @@ def test_oauth_tokens_expire_and_the_provider_fails_without_loss(env: Env):
     await_problem("invalid_client")
     password_file(env, "client-secret")
     daemon.ctl("reload")
-    await_problem("check its scope, audience and issuer")
-    assert "check its scope, audience and issuer" in output(daemon, "doctor", "-c", daemon.config)
+    await_problem("Check its scope, audience and issuer")
+    assert "Check its scope, audience and issuer" in output(daemon, "doctor", "-c", daemon.config)
     identity.audience = "closedloop"
     produced = registry.produce(kafka, topic, answers(40), "avro")
     settled(daemon, produced)

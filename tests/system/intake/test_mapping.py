@@ -121,7 +121,7 @@ def test_what_became_of_any_answer_can_be_asked(env: Env):
     again = shown(daemon, "why", "--response", "r-called", "--since", "1 day")
     assert "an ignored duplicate of the response in case 1" in again, again
     nothing = shown(daemon, "why", "--response", "r-none")
-    assert "None was found in Kafka. 6 records since a week ago were searched" in nothing, nothing
+    assert "Nothing was found in Kafka. Searched 6 records from the last week" in nothing, nothing
     customer = daemon.ctl("why", "--customer", "c-1")
     assert [case["number"] for case in customer["cases"]] == [1], customer
     assert [(found["offset"], found["case"], found["repeated"]) for found in customer["in_kafka"]] == [
@@ -137,7 +137,7 @@ def test_without_a_broker_it_is_said_that_nothing_could_be_read_again(env: Env):
     settled(daemon, produced, receivers)
     kafka.stop()
     said = shown(daemon, "replay", "--source", SOURCE, "--since", "1 day")
-    assert "after 0: " in said and "nobody is notified twice" in said, said
+    assert "after 0: " in said and "nobody will be notified twice" in said, said
     said = shown(daemon, "why", "--response", "r-none")
-    assert "The Kafka search is incomplete" in said and "None was found" not in said
+    assert "The Kafka search is incomplete" in said and "Nothing was found" not in said
     assert daemon.stop() == 0, daemon.log_tail()

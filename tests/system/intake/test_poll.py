@@ -158,7 +158,7 @@ def test_a_failing_poll_is_a_problem_and_loses_nothing(env: Env):
         ("it has results", lambda q, page: (200, {"results": page["data"] or [{}]}, {})),
         ("redirects are not followed", lambda q, page: (302, "", {"Location": other.url})),
         ("was not followed", lambda q, page: (200, page | {"links": {"next": f"{other.url}/responses?since=0"}}, {})),
-        ("leads to an earlier page", lambda q, page: (200, {"data": [{"id": "same", "nps": 9}], "links": {"next": "?since=0&from=0"}}, {})),
+        ("points to an earlier page", lambda q, page: (200, {"data": [{"id": "same", "nps": 9}], "links": {"next": "?since=0&from=0"}}, {})),
         ("20 in a row", lambda q, page: (200, {"data": [], "links": {"next": f"?since=0&from={int(q.get('from', 0)) + 1}"}}, {})),
         ("exceeds 16 MiB", lambda q, page: (200, " " * (17 << 20), {})),
     ]
@@ -411,7 +411,7 @@ def test_the_daily_recheck_keeps_to_its_requests_across_a_restart(env: Env):
         site.daemon.start()
         site.await_polls(3)
         assert sum(map(reaches_back, site.api.requests)) == 25
-    assert "the day's 25 requests are used up" in env.logs()
+    assert "the daily limit of 25 requests has been reached" in env.logs()
 
 
 def test_links_are_followed_unchanged_if_the_first_parameters_do_harm(env: Env):

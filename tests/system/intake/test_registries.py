@@ -72,7 +72,7 @@ def test_apicurios_global_and_content_ids_are_kept_apart(env: Env):
 
     t.registry.responses = {f"{COMPATIBLE}/schemas/ids/2": {"schema": WRONG}, "*": (404, "a gateway")}
     assert score(t, body(), contentId=2) == 10
-    assert "need access to its own API" in score(t, body(), globalId=2)
+    assert "require access to Apicurio" in score(t, body(), globalId=2)
 
 
 def test_apicurio_has_references_json_schemas_and_protobuf(env: Env):
@@ -159,7 +159,7 @@ def test_redpandas_403_for_an_unknown_id_does_not_block_the_partition(env: Env):
     t.daemon = env.daemon(t.settings).start()
     consume(t, raw_line(prefixed(1, "r1")), raw_line(prefixed(999, "r2")), raw_line(prefixed(1, "r3")))
     await_alerts(t, {"r1", "r3"})
-    assert "schema id 999: HTTP 403" in reasons(t, 1)[0]
+    assert "schema ID 999: HTTP 403" in reasons(t, 1)[0]
     assert "accepts our requests" in output(t.daemon, "doctor", "-c", t.daemon.config)
 
     t.registry.responses["/subjects"] = []      # a missing permission looks the same

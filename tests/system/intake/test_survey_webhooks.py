@@ -223,7 +223,7 @@ def test_a_stray_request_is_only_counted(env: Env):
         assert platform.post(body) == 200
     assert platform.daemon.ctl("status")["webhooks"][0]["refused"] == 3 and platform.alerts(3) == []
     assert [platform.post(body, {}), platform.post(body, {})] == [401, 401] and "missing" in platform.trouble()
-    eventually(lambda: "was refused" in str(platform.alerts(3)), "operators are notified")
+    eventually(lambda: "was rejected" in str(platform.alerts(3)), "operators are notified")
 
 
 def test_a_renamed_source_keeps_its_platform_retrying(env: Env):
@@ -248,7 +248,7 @@ def test_webhooks_reach_kafka_without_the_database(env: Env, listener: str):
     ready = 200 if listener == "intake" else 503
     server.stop()
     platform.daemon = env.daemon(platform.configure("typeform")).start(is_ready=False)
-    eventually(lambda: "no connection to PostgreSQL" in env.logs(), "it waits for the database")
+    eventually(lambda: "could not connect to PostgreSQL" in env.logs(), "it waits for the database")
     assert [platform.post(complaint(1)), platform.post(None, {}, "/readyz", "GET")] == [200, ready]
     server.start()
     platform.daemon.await_ready()
@@ -266,8 +266,8 @@ def test_doctor_counts_the_secret_and_says_that_writing_is_not_checked(env: Env)
     platform = Platform(env).start()
     done = subprocess.run([CTL, "--json", "doctor", "-c", platform.daemon.config], capture_output=True, check=False)
     findings = [finding["words"] for finding in json.loads(done.stdout)["findings"]]
-    assert f'not checked: the permission to write to topic "{platform.topic}"' in findings
-    assert "5 found, the service can read them" in findings
+    assert f'not checked: permission to write to topic "{platform.topic}"' in findings
+    assert "5 found, all readable by the service" in findings
 
 
 def test_refusals_show_in_status_and_metrics_until_a_webhook_is_accepted(env: Env):
@@ -288,7 +288,7 @@ def test_refusals_show_in_status_and_metrics_until_a_webhook_is_accepted(env: En
     counts, = platform.daemon.ctl("status")["webhooks"]
     assert (counts["accepted"], counts["refused"]) == (1, 4)
     assert platform.daemon.metric("closedloop_webhooks_total", 'source="survey"', 'status="413"') == 2
-    eventually(lambda: sum("was refused" in str(alert) for alert in platform.alerts(1)) == 1, "the operator hears of it")
+    eventually(lambda: sum("was rejected" in str(alert) for alert in platform.alerts(1)) == 1, "the operator hears of it")
 
 
 def test_only_unauthenticated_bursts_are_rate_limited(env: Env):

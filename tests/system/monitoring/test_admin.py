@@ -17,7 +17,7 @@ def test_the_probe_ends_if_the_daemon_is_suspended(env: Env):
     kafka = env.kafka()
     daemon = env.daemon(env.config(kafka, env.topic(kafka))).start()
     daemon.send(signal.SIGSTOP)
-    assert "It hangs or is suspended" in ctl(env, "status", "--check", code=69)
+    assert "It is hung or suspended" in ctl(env, "status", "--check", code=69)
     daemon.send(signal.SIGCONT)
     eventually(lambda: daemon.ctl("status")["store"] == "ok", "a transaction that the signal interrupted has ended")
     assert daemon.stop() == 0
@@ -52,7 +52,7 @@ def test_notifications_and_backups_are_described_in_true_words(env: Env):
     [body] = eventually(lambda: [record["body"] for record in receivers.records("http") if "alert-failed" in record["body"]], "the notice")
     assert '"case.escalated"' in body and '"rung"' in body, "receivers of earlier releases read it as an escalation"
 
-    advised = re.search(r"Name a file in (\S+) and move it", ctl(env, "backup", "/nowhere/x.db", code=73))[1]
+    advised = re.search(r"Choose a file in (\S+) and move it", ctl(env, "backup", "/nowhere/x.db", code=73))[1]
     ctl(env, "backup", copy := Path(advised) / "x.db")
     assert daemon.stop() == 0
     for option, words in ("--verify", "passed the integrity check"), ("--restore", "restored the database"):
@@ -74,7 +74,7 @@ def test_the_unit_explains_a_new_credential_and_its_sandbox(env: Env):
 
     for file in "/root/x.db", "/srv/x.db", "x.db":
         refusal = found.run("closedloopctl", "backup", file).stderr
-        assert "Name a file in /var/lib/closedloop " in refusal and ".part" not in refusal, refusal
+        assert "Choose a file in /var/lib/closedloop " in refusal and ".part" not in refusal, refusal
     found.ask("closedloopctl", "backup", "/var/lib/closedloop/x.db")
 
 

@@ -127,7 +127,7 @@ class Site:
             self.daemon.store.unlink()
 
     def await_automatic_audit(self, count):
-        eventually(lambda: self.daemon.log.read_text().count("an automatic audit has run") >= count, f"automatic audit {count}")
+        eventually(lambda: self.daemon.log.read_text().count("audit completed") >= count, f"automatic audit {count}")
         eventually(lambda: not self.daemon.ctl("status")["audit"]["due"], "it is recorded")
 
     def withhold(self, made):
@@ -184,7 +184,7 @@ def withheld_records_are_found_exactly(site):
     assert site.audit("--repair")["repaired"] == 0
     site.await_outcomes(satisfied=905, notified=47)
     assert site.alerts() == Counter(record.answer["response_id"] for record in flagged(read + lost + skipped))
-    assert sum("nobody was alerted to some" in r["body"] for r in site.receivers.records("http", "/hook/ines")) == 1
+    assert sum("some flagged responses triggered no alert" in r["body"] for r in site.receivers.records("http", "/hook/ines")) == 1
 
 
 def test_withheld_records_are_found_exactly_on_sqlite(env: Env):
@@ -228,7 +228,7 @@ def no_customer_is_lost(site):
     site.daemon.ctl("partition", site.topic, 0, "--from", 6)            # the operator errs by three customers
     site.await_automatic_audit(2)
     assert {m["response_id"] for m in site.audit(code=65)["missing"]} == {"recreated0", "recreated2", "recreated4"}
-    eventually(lambda: "nobody was alerted to some" in told(site.receivers), "the operator is told")
+    eventually(lambda: "some flagged responses triggered no alert" in told(site.receivers), "the operator is told")
     site.back_up()
 
     site.receivers.http("/hook/ana", {"status": 404, "times": 1}, {"status": 503})
@@ -481,8 +481,8 @@ def test_a_stopped_partition_is_reported_and_repaired(env: Env):
 
 def test_an_implausible_funnel_is_reported_and_a_plausible_one_is_not(env: Env):
     kinds = {"too old to alert": responses("a", 60, every=2, days_ago=900),
-             "name no customer": responses("b", 60, every=2, customer=None),
-             "repeat an id": [each for i in range(30) for each in (response("same", i % 7), response("happy", 9))],
+             "have no customer": responses("b", 60, every=2, customer=None),
+             "reuse an ID": [each for i in range(30) for each in (response("same", i % 7), response("happy", 9))],
              "joined a case": responses("c", 60, every=2, customer="shared"),
              "": responses("small", 12, days_ago=900)}
     kafka = MockCluster(env, "answers:1", *(f"t{i}:1" for i in range(len(kinds) + 1)))
@@ -499,15 +499,15 @@ def test_an_implausible_funnel_is_reported_and_a_plausible_one_is_not(env: Env):
     warnings = {source["source"]: source["warning"] for source in site.audit()["sources"]}
     assert warnings.pop("survey") is warnings["t5"] is None
     assert any(hint["source"] == "t5" and "30 of 30 responses are flagged" in hint["words"] for hint in site.daemon.ctl("status")["hints"])
-    assert 'flagged responses is unusual: source "t5"' in env.logs() and 'get no call: source "t5"' not in env.logs()
+    assert 'flagged responses is unusual: source "t5"' in env.logs() and 'are not being called: source "t5"' not in env.logs()
     for i, words in enumerate(kinds):
-        assert words in warnings[f"t{i}"] and warnings[f"t{i}"].count("To do") == 1 if words else warnings[f"t{i}"] is None, warnings
+        assert words in warnings[f"t{i}"] and warnings[f"t{i}"].count("What to do") == 1 if words else warnings[f"t{i}"] is None, warnings
 
     def implausible():
-        return sum("many responses cause no alert" in trouble["what"] for trouble in site.daemon.ctl("status")["troubles"])
+        return sum("many responses trigger no alert" in trouble["what"] for trouble in site.daemon.ctl("status")["troubles"])
 
     assert implausible() == site.daemon.metric("closedloop_audit_warnings") == 4
-    eventually(lambda: sum("many responses cause no alert" in r["body"] for r in site.receivers.records("http", "/hook/ines")) == 4, "Ines is told")
+    eventually(lambda: sum("many responses trigger no alert" in r["body"] for r in site.receivers.records("http", "/hook/ines")) == 4, "Ines is told")
     assert site.daemon.ctl("audit", "--dismiss", "--source", "t0") == {"dismissed": 1}
     kafka.produce("t5", responses("happy", 10, every=10))
     site.audit()
@@ -523,7 +523,7 @@ def test_the_nightly_audit_finds_a_loss_and_clears_it_after_a_replay(env: Env):
     site.withhold([response("lost")])
     assert site.is_well()
     faults.clock(26 * 3600)
-    eventually(lambda: "nobody was alerted to some" in told(site.receivers), "the operator is told")
+    eventually(lambda: "some flagged responses triggered no alert" in told(site.receivers), "the operator is told")
     eventually(lambda: not site.is_well(), "status shows it")
     site.daemon.ctl("replay", "--source", "survey", "--since", "3 days")
     faults.clock(52 * 3600)
@@ -543,14 +543,14 @@ def test_one_instance_runs_the_automatic_audits_and_all_report_the_finding(env: 
                    "it reports the finding")
         assert not daemon.ctl("status")["well"]
     assert sum(daemon.metric("closedloop_audit_missing") for daemon in daemons) == 4
-    assert sorted("an automatic audit has run" in daemon.log.read_text() for daemon in daemons) == [False, True]
+    assert sorted("audit completed" in daemon.log.read_text() for daemon in daemons) == [False, True]
     repairs = [subprocess.Popen([CTL, "-s", daemon.socket, "audit", "--repair"], stdout=subprocess.DEVNULL) for daemon in daemons]
     assert [repair.wait() for repair in repairs] == [0, 0]
     eventually(lambda: all(daemon.ctl("status")["well"] for daemon in daemons) and len(site.alerts()) == 4, "it is repaired")
     assert set(site.alerts().values()) == {1}
 
     def runs():
-        return sum(daemon.log.read_text().count("an automatic audit has run") for daemon in daemons)
+        return sum(daemon.log.read_text().count("audit completed") for daemon in daemons)
 
     before = runs()
     site.sql("UPDATE audit SET configured_at = configured_at - 86400000000, audited_at = audited_at - 86400000000")

@@ -52,7 +52,7 @@ def test_doctor_warns_unless_web_url_reaches_this_installation(env: Env):
         receivers.http("/other/installation", {"status": status})
         finding = pages_finding(other)
         assert finding.startswith("warning") and words in finding, finding
-    assert pages_finding("http://127.0.0.1:1").startswith("warning: web.url http://127.0.0.1:1 does not answer")
+    assert pages_finding("http://127.0.0.1:1").startswith("warning: web.url http://127.0.0.1:1 is not reachable")
 
     assert daemon.stop() == 0
     assert levels(doctor(env)[1], "pages") == {"note"}

@@ -65,7 +65,7 @@ def test_operators_are_told_once_how_long_it_was_down_and_how_many_responses_wai
     site.time_passes(28 * DAY)
     site.daemon.start()
     notice = site.await_notice()
-    assert "was down for 28 days" in notice and "12 responses waited" in notice, notice
+    assert "was down for 28 days" in notice and "12 responses arrived during the outage" in notice, notice
     site.daemon.kill()
     site.daemon.start()
     site.assert_notices_stay(1)
@@ -101,7 +101,7 @@ def test_after_a_reboot_the_length_is_taken_from_the_corrected_clock(env: Env):
     assert not site.notices()
     site.faults.set(wall_us=3.5 * HOUR * 1_000_000, is_synchronised=1)
     notice = site.await_notice()
-    assert "was down for 3 h" in notice and "No responses waited" in notice, notice
+    assert "was down for 3 h" in notice and "No responses were waiting" in notice, notice
 
 
 def test_a_crash_before_the_backlog_is_read_neither_loses_nor_repeats_the_notice(env: Env):
@@ -114,14 +114,14 @@ def test_a_crash_before_the_backlog_is_read_neither_loses_nor_repeats_the_notice
     site.daemon.kill()
     site.configure({})
     site.daemon.start()
-    assert "was down for 1 day" in site.await_notice() and "3 responses waited" in site.notices()[0]
+    assert "was down for 1 day" in site.await_notice() and "3 responses arrived during the outage" in site.notices()[0]
 
     assert site.daemon.stop() == 0
     site.time_passes(2 * DAY)
     site.start_without_kafka()
     site.turns_pass()
     site.time_passes(180)
-    assert "not yet known how many" in site.await_notice(2), "it comes without Kafka too"
+    assert "backlog is not known yet" in site.await_notice(2), "it comes without Kafka too"
     site.daemon.kill()
     site.configure({})
     site.daemon.start()
@@ -172,7 +172,7 @@ def test_instances_report_a_downtime_once_and_only_if_none_of_them_ran(env: Env)
     for daemon in (first, second):
         daemon.start(is_ready=False)
     (notice,) = eventually(lambda: downtime_notices(receivers), "the notice", 60)
-    assert "was down for 1 day" in notice and "20 responses waited" in notice, notice
+    assert "was down for 1 day" in notice and "20 responses arrived during the outage" in notice, notice
     assert first.stop() == 0 and first.start().stop() == 0 and second.stop() == 0
     assert len(downtime_notices(receivers)) == 1
 

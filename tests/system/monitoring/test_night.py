@@ -411,8 +411,8 @@ def test_nothing_of_a_customer_and_no_secret_is_in_log_metrics_status_or_process
     said = said_by(daemon, notified)
     assert daemon.stop() == 0
     said["log"] = env.logs()
-    assert all(f"over channel \"chat-{kind}\"" in said["log"] for kind in CHATS), said["log"]
-    assert "over channel \"chat\"" in said["log"] and "over channel \"mail\"" in said["log"], said["log"]
+    assert all(f"on channel \"chat-{kind}\"" in said["log"] for kind in CHATS), said["log"]
+    assert "on channel \"chat\"" in said["log"] and "on channel \"mail\"" in said["log"], said["log"]
     assert "STATUS=" in said["notified"] and "mail" in said["status json"] and "closedloop" in said["metrics"]
     assert not leaks(said), [line for line in "\n".join(said.values()).splitlines() if any(m in line for m in MARKERS)][:9]
 
@@ -527,15 +527,15 @@ def test_status_names_a_receiver_that_fails_for_a_while_for_good_or_is_gone(env:
     topic = env.topic(kafka)
     daemon = env.daemon(env.config(kafka, topic, receivers)).start()
     for status, what, fault, advice in (
-            (503, "a message could not be delivered", "the receiver, or the network", "If this persists"),
-            (400, "a message was permanently rejected", "the channel, or an address", "closedloopctl deliveries --failed"),
-            (410, "a webhook or mailbox no longer exists", "the receiver, or an address", "Correct the channel's URL or key")):
+            (503, "a message could not be delivered", "the receiver or the network", "If this persists"),
+            (400, "a message was permanently rejected", "the channel or the recipient's address", "closedloopctl deliveries --failed"),
+            (410, "a webhook or mailbox no longer exists", "the receiver or the recipient's address", "Correct the channel's URL or key")):
         receivers.http("/hook/ana", {"status": status})
         kafka.produce(topic, [answer | {"response_id": f"s{status}", "customer": {"id": f"c{status}"}} for answer in unhappy(1)])
         text = unwell(daemon, what, fault, advice)
         assert 'channel "hook-ana"' in text and f"detail HTTP {status}" in text, text
         daemon.ctl("reload")
-    eventually(lambda: "failed, see closedloopctl deliveries --failed" in " ".join(" ".join(story(daemon)).split()),
+    eventually(lambda: "failed (see closedloopctl deliveries --failed)" in " ".join(" ".join(story(daemon)).split()),
                "the line of messages, wrapped, names those that have failed")
     assert daemon.stop() == 0
 
@@ -544,7 +544,7 @@ def test_status_says_what_is_wrong_with_kafka_and_that_a_reload_was_refused(env:
     closed = env.config("127.0.0.1:1", "answers")
     daemon = env.daemon(closed).start(is_ready=False)
     eventually(lambda: daemon.get("/healthz")[0] == 200, "it runs")
-    unwell(daemon, "Kafka cannot be reached", "Kafka, or the network", "Test the connection")
+    unwell(daemon, "Kafka cannot be reached", "Kafka or the network", "Test the connection")
     (env.folder / "etc" / "people.csv").write_text("nonsense\n")
     daemon.send(signal.SIGHUP)
     eventually(lambda: any(line.startswith("ALSO:") for line in story(daemon)), "the second fault")
@@ -557,12 +557,12 @@ def test_status_says_what_is_wrong_with_kafka_and_that_a_reload_was_refused(env:
 def test_status_says_that_a_name_is_not_known_and_that_a_topic_is_missing(env: Env):
     daemon = env.daemon(env.config("broker.invalid:9092", "answers")).start(is_ready=False)
     eventually(lambda: daemon.get("/healthz")[0] == 200, "it runs")
-    unwell(daemon, "cannot resolve a Kafka broker's host name", "DNS, or kafka.brokers", "Check with getent hosts NAME")
+    unwell(daemon, "cannot resolve a Kafka broker's host name", "DNS or kafka.brokers", "Check with getent hosts NAME")
     assert daemon.stop() == 0
     kafka = env.kafka()
     daemon = env.daemon(env.config(kafka, f"{env.name.replace(':', '.')}-missing")).start(is_ready=False)
     eventually(lambda: daemon.get("/healthz")[0] == 200, "it runs")
-    unwell(daemon, "a Kafka topic does not exist", "Kafka's topics, or sources.d", "Correct the name")
+    unwell(daemon, "a Kafka topic does not exist", "Kafka's topics or sources.d", "Correct the name")
     assert daemon.stop() == 0
 
 
@@ -622,7 +622,7 @@ def test_doctor_names_each_fault_with_advice_while_the_daemon_is_down(env: Env):
     assert ["sources.d" in finding["advice"] for finding in found["kafka"]] == [True, False, False], said
     for check, words in (("kafka", "a Kafka topic does not exist"), ('channel "strange"', "ertificate"),
                          ('channel "closed"', "onnect"), ('channel "private"', "private"), ("store", "nowhere"),
-                         ("permissions", "everybody may write")):
+                         ("permissions", "is world-writable")):
         assert levels(found, check) == {"fault"} and any(words in finding["words"] for finding in found[check]), (check, said)
     assert not list(receivers.records("http")) and not list(https.records("http"))
 
@@ -636,7 +636,7 @@ def test_doctor_does_not_call_a_store_good_that_the_daemon_refuses(env: Env):
     good = store.read_bytes()
     for spoil, words in ((lambda: store.write_bytes(b"hello" * 5000), "damaged"),
                          (lambda: store.write_bytes(good[:60] + bytes([0, 0, 0, 99]) + good[64:]), "version 99"),
-                         (lambda: store.chmod(0o644), "others may read it")):
+                         (lambda: store.chmod(0o644), "other users can read it")):
         spoil()
         code, found, said = doctor(env)
         assert code == 69 and levels(found, "store") == {"fault"} and words in found["store"][0]["words"], said

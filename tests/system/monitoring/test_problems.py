@@ -65,21 +65,21 @@ def test_operators_hear_of_a_database_outage_while_it_lasts(env: Env):
     site.produce([response("later")])
     eventually(lambda: site.daemon.ctl("status")["cases"]["open"] == 1, "the daemon has read the database since")
     site.postgres.stop()
-    [note] = site.await_note("the database cannot be written to")
-    assert "written to: cannot be written to" not in note
-    eventually(lambda: "cannot be written to" in str(list(site.receivers.records("http", "/hook/joe"))), "her delegate is notified too")
+    [note] = site.await_note("the database is not writable")
+    assert "not writable: is not writable" not in note
+    eventually(lambda: "is not writable" in str(list(site.receivers.records("http", "/hook/joe"))), "her delegate is notified too")
     site.postgres.start()
-    eventually(lambda: site.notes("resolved: the database cannot be written to"), "the operator hears of the end")
-    assert len(site.notes("the database cannot be written to")) == 2
+    eventually(lambda: site.notes("resolved: the database is not writable"), "the operator hears of the end")
+    assert len(site.notes("the database is not writable")) == 2
 
 
 def test_a_read_only_postgresql_gets_advice_for_postgresql(env: Env):
     site = Watched(env, postgres=env.postgres()).start()
     site.postgres.set("default_transaction_read_only", "on")
     site.produce([response("later")])
-    [note] = site.await_note("the database cannot be written to")
+    [note] = site.await_note("the database is not writable")
     text = json.loads(note)["data"]["text"]
-    assert "written to: " in text and "read-only" in text and "writable primary" in text and "file" not in text, text
+    assert "not writable: " in text and "read-only" in text and "writable primary" in text and "file" not in text, text
 
 
 def people(**channels):
@@ -189,7 +189,7 @@ def test_later_good_records_do_not_repair_a_loss(env: Env):
     site.produce([response(f"lost{i}", answers={"score": i % 7}) for i in range(25)])
     site.await_note("most responses cannot be classified")
     site.produce(responses("good", 40, every=10))
-    assert "what became of the earlier ones" in site.await_note("resolved: most responses")[0]
+    assert "what happened to the earlier ones" in site.await_note("resolved: most responses")[0]
     eventually(lambda: troubles(site) == ["funnel_implausible"], "the loss remains a problem")
 
 
@@ -228,7 +228,7 @@ def test_a_long_backlog_behind_a_lost_database_is_missing_and_its_repair_is_too_
     site.advance(5 * 86400)
     site.start().await_note("3 flagged responses")
     output = " ".join(site.run("audit", "--repair")[1].split())
-    assert "3 responses repaired" in output and "3 responses came too late to alert" in output
+    assert "3 responses repaired" in output and "3 responses arrived too late for an alert" in output
 
 
 def test_operators_hear_that_a_former_topic_is_no_longer_read(env: Env):

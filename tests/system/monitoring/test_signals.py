@@ -70,7 +70,7 @@ def test_a_drill_goes_through_kafka_and_is_counted_nowhere(env: Env):
     eventually(lambda: got(receivers, "joe", "operator") and daemon.metric("closedloop_drill_failed"), "an alarm")
     shown(daemon, "operations/monitoring.md", "drills")
     status = daemon.ctl("status")
-    assert [trouble["what"] for trouble in status["troubles"]] == ["a drill has failed"]
+    assert [trouble["what"] for trouble in status["troubles"]] == ["a drill failed"]
     assert not any(status["cases"].values()) and status["answers_read"] == 0
     counted = {name: value for name, value in daemon.metrics().items() if re.match("closedloop_(responses|cases|rungs|acts|first)", name)}
     assert counted and not any(counted.values()), counted

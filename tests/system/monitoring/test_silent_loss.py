@@ -65,9 +65,9 @@ class Survey(Watched):
 
     def reported(self, *words):
         """Once, however often the audit runs. Dismisses it."""
-        before = len(self.notes("many responses cause no alert"))
+        before = len(self.notes("many responses trigger no alert"))
         assert self.audit()["has_warnings"] and "Nothing is missing" not in self.run("audit")[1] and not self.is_well()
-        note = eventually(lambda: self.notes("many responses cause no alert")[before:], "the operator is notified")
+        note = eventually(lambda: self.notes("many responses trigger no alert")[before:], "the operator is notified")
         text = json.loads(note[0])["data"]["text"].replace("\u2068", "").replace("\u2069", "")
         assert len(note) == 1 and all(each in text and each in self.problems()["funnel_implausible"] for each in words), text
         assert self.daemon.ctl("audit", "--dismiss")["dismissed"] > 0
@@ -118,7 +118,7 @@ def test_operators_hear_of_a_missing_text_that_a_rule_requires(env: Env):
     site = Survey(env, rules("nps <= 6 and plan = 'pro'")).start()
     site.send(batch("a", lambda r: r.pop("plan")))
     site.audit()
-    eventually(lambda: site.notes("10 of 40 responses that look dissatisfied match no call rule"), "the operator is notified")
+    eventually(lambda: site.notes("10 of 40 responses that look dissatisfied match no rule that opens a case"), "the operator is notified")
 
 
 @pytest.mark.parametrize("is_shared", [False, True], ids=["sqlite", "postgresql"])
@@ -166,7 +166,7 @@ def test_everyday_noise_is_quiet_and_a_rise_above_it_is_not(env: Env):
     [note] = eventually(lambda: site.notes(""), "the operator hears of the dead letters, and of nothing else")
     assert "new dead letter" in note and "unknown fields" not in note, note
     site.send(batch("c", lambda r: r.update(call_me=False), every=2))
-    site.reported("exempted by a rule", 'rule "declines"', "%, normally ")
+    site.reported("exempted by an overriding rule", 'rule "declines"', "%, normally ")
     site.send(batch("d", lambda r: r.update(call_me=False), every=2))
     site.is_quiet()
 
@@ -205,16 +205,16 @@ def test_a_narrow_rule_is_mentioned_once(env: Env):
         site.send(batch(prefix))
         site.is_quiet()
     [note] = eventually(lambda: site.notes(""), "the operator hears of it")
-    assert "16 of 40 responses that look dissatisfied match no call rule" in note
+    assert "16 of 40 responses that look dissatisfied match no rule that opens a case" in note
 
 
 def test_a_score_that_is_mapped_to_another_number_and_a_renamed_comment_with_threats(env: Env):
     site = Survey(env).map(fields={"nps": FIELDS["nps"] | {"at": "visits"}}).start()
     site.send([each | {"visits": 7 + i % 4 if i % 10 else 1} for i, each in enumerate(batch("a"))])
-    site.reported("taken for satisfied", '"nps" looks like a score')
+    site.reported("classified as satisfied", '"nps" looks like a score')
     site.send([{key: value for key, value in record(f"b{i}", reason="Never again, I will cancel my contract.").items()
                 if key not in ("nps", "comment")} for i in range(6)])
-    site.reported("6 of 6 dissatisfied customers reached nobody")
+    site.reported("6 of 6 dissatisfied customers triggered no alert")
 
 
 def test_a_case_of_which_nobody_will_hear_for_weeks(env: Env):
@@ -262,8 +262,8 @@ def test_a_new_response_under_an_old_id_but_not_a_copy(env: Env):
     site.is_quiet()
     site.send([first | {"nps": 0, "comment": "Broken again", "wave": "2"}])
     report = site.audit(code=65)
-    assert [m["reason"] for m in report["missing"]] == ["id_reused"] and "composite" in report["reasons"][0]["remedy"]
-    assert not site.is_well() and eventually(lambda: site.notes("nobody was alerted to some"), "the operator is notified")
+    assert [m["reason"] for m in report["missing"]] == ["id_reused"] and "add a second field to fields.id" in report["reasons"][0]["remedy"]
+    assert not site.is_well() and eventually(lambda: site.notes("some flagged responses triggered no alert"), "the operator is notified")
     site.map(fields={"id": {"at": ["wave", "id"], "join": "/"}}).reload({})
     report = site.audit("--repair")
     assert report["repaired"] == 1 and report["outcomes"]["duplicate"] == 1 and site.is_well()
@@ -309,7 +309,7 @@ def test_a_corrected_mapping_looks_back(env: Env):
     site.audit()
     assert site.audit()["records"] == 0
     site.map(fields={"nps": FIELDS["nps"] | {"at": ["nps", "nps_score"]}}).reload({})
-    [note] = eventually(lambda: site.notes("nobody was alerted to some"), "the operator is notified")
+    [note] = eventually(lambda: site.notes("some flagged responses triggered no alert"), "the operator is notified")
     assert "2 flagged responses" in note and "--repair" in note and site.audit("--repair")["repaired"] == 2
 
 
@@ -319,7 +319,7 @@ def test_a_corrected_rule_looks_back(env: Env):
     site.reload(rules())
     [note] = eventually(lambda: site.notes("would flag 3 earlier responses"), "the operator is notified")
     site.audit()
-    command = note.partition("run closedloopctl ")[2].partition(" to alert")[0].split()
+    command = note.partition("run closedloopctl ")[2].partition(" to send their alerts")[0].split()
     site.daemon.ctl(*command)
     site.await_outcomes(satisfied=8, notified=4)
     assert len(site.notes("")) == 1
@@ -330,7 +330,7 @@ def test_a_webhook_that_answers_with_a_page(env: Env):
     page = {"status": 200, "body": "\n<!DOCTYPE html><html><form>Sign in</form></html>"}
     site.receivers.http("/hook/ana", page)
     site.send([record("a")])
-    eventually(lambda: site.notes("answers with an HTML page") and list(site.problems()) == ["webhook_answers_html"], "it is reported")
+    eventually(lambda: site.notes("responds with an HTML page") and list(site.problems()) == ["webhook_answers_html"], "it is reported")
     assert "WARNING" in site.daemon.ctl("notify", "test", "hook-ana", "ana")["answer"]
     site.receivers.clear()
     assert "WARNING" not in site.daemon.ctl("notify", "test", "hook-ana", "ana")["answer"] and site.is_well()
@@ -414,7 +414,7 @@ def test_responses_that_are_sent_again_change_no_share(env: Env):
     site.is_quiet()
     site.send(batch("a") * 4)
     site.is_quiet()
-    assert "taken for satisfied" not in str(site.daemon.ctl("status")["hints"])
+    assert "classified as satisfied" not in str(site.daemon.ctl("status")["hints"])
 
 
 def test_unreadable_values_that_rules_and_routes_need_are_reported_with_the_remedy(env: Env):

@@ -51,16 +51,16 @@ def test_responses_without_a_case_are_found_and_explained(env: Env):
     for words in (["Zoë Content"], ["content, zoe"], ["ZOë@Example.org"], ["030 901820"], ["4930901820"], ["c-zoë"], ["r-zoë"],
                   ["--customer", "Zoe"], ["--response", "r-zoë"], ["020 7946 0000"],
                   ["Z. Content <zoë@example.org>"], ["mailto:zoë@example.org"]):
-        assert first_line(daemon, *words) == "Zoë Content: no rule asks for a call (nps = 7)", words
-    assert "no score that the rules use could be read (nps: not in the message at answers.nps" in first_line(daemon, "Sam")
+        assert first_line(daemon, *words) == "Zoë Content: no rule requires a call (nps = 7)", words
+    assert "none of the scores that the rules use could be read (nps: not in the message at answers.nps" in first_line(daemon, "Sam")
     assert first_line(daemon, 4711, code=66) == "there is no case 4711; for a customer ID, use --customer 4711"
     assert 'unexpected argument "Content"; a value with spaces needs quotes' in first_line(daemon, "Zoë", "Content", code=64)
     assert "cannot be read: no id" in first_line(daemon, "uli@example.org")
-    assert "another customer's response has the same id" in first_line(daemon, "Ida Twin")
-    assert "before the source's start" in first_line(daemon, "--response", "r-eva")
+    assert "another customer's response has the same ID" in first_line(daemon, "Ida Twin")
+    assert "older than source.start" in first_line(daemon, "--response", "r-eva")
     assert [found["who"] for found in daemon.ctl("why", "Eva Early")["reasons"]] == ["Eva Early"]
     assert {found["who"] for found in daemon.ctl("why", "eva")["reasons"]} == {"Eva Early", "Diana Evans"}
-    assert "No such response has arrived" in first_line(daemon, "Nobody Known", code=66) == first_line(daemon, "--customer", "c-zo")
+    assert "No such response was found" in first_line(daemon, "Nobody Known", code=66) == first_line(daemon, "--customer", "c-zo")
     first_line(daemon, 7, code=66)
     anonymous = reason(daemon, "Noa")
     assert "no customer ID" in anonymous["reason"] and "customer.id" in anonymous["reason"] and "source.anonymous" in anonymous["advice"]
@@ -122,7 +122,7 @@ def test_the_rule_that_prevents_a_call_is_named(env: Env):
     daemon = env.daemon(env.config(kafka, topic, env.receivers(), {"rules.d/90-alone.conf": {"rules": (rule,)}})).start()
     kafka.produce(topic, [response("Zoë Silent", 0)])
     eventually(lambda: daemon.ctl("status")["answers_read"] == 1 and daemon.is_settled(), "it is read")
-    assert first_line(daemon, "Zoë Silent") == 'Zoë Silent: rule "leave-alone" overrides the others, and asks for no call (nps = 0)'
+    assert first_line(daemon, "Zoë Silent") == 'Zoë Silent: rule "leave-alone" overrides the others and requires no call (nps = 0)'
 
 
 def test_a_dead_letter_is_found_by_a_name_that_is_joined_from_two_fields(env: Env):
@@ -137,7 +137,7 @@ def test_a_dead_letter_is_found_by_a_name_that_is_joined_from_two_fields(env: En
     for who in "Ferrand", "Odile Ferrand", "ferrand, odile", "Marie Zoe Roy":
         assert [found["code"] for found in daemon.ctl("why", who)["reasons"]] == ["unreadable"], who
     for who in "Odile Martin", "Odile Roy", "Odile Ferra":
-        assert "No such response has arrived" in first_line(daemon, who, code=66), who
+        assert "No such response was found" in first_line(daemon, who, code=66), who
 
 
 def test_a_channels_error_is_shown_without_escapes(env: Env):

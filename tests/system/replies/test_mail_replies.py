@@ -106,7 +106,7 @@ def test_a_mail_that_comes_back_is_known_and_operators_hear_of_it(env: Env) -> N
               "It could not be delivered.\n--b\nContent-Type: message/delivery-status\n\nReporting-MTA: dns; mx.example.com\n\n"
               "Final-Recipient: rfc822; ana@example.com\nAction: failed\nStatus: 5.1.1\n\n--b--\n")
     office.server.deliver(bounce.encode(), to=to)
-    eventually(lambda: [d["detail"] for d in office.daemon.ctl("deliveries", "--failed")] == ["the mail came back: 5.1.1"],
+    eventually(lambda: [d["detail"] for d in office.daemon.ctl("deliveries", "--failed")] == ["the email bounced: 5.1.1"],
                "the alert counts as failed")
 
 

@@ -49,7 +49,7 @@ def test_every_bounce_fails_the_delivery_and_only_an_unknown_address_is_disabled
     for name, status in ("08-bounce-not-gone", "5.2.2"), ("09-bounce-gave-up", "4.4.7"), ("10-bounce-plain-text", "5.1.1"):
         number = team.open_case()
         team.pipe(sample_mail(f"{name}.eml", team.mail(number)))
-        assert f"the mail came back: {status}" in [row["detail"] for row in team.daemon.ctl("deliveries", "--failed")]
+        assert f"the email bounced: {status}" in [row["detail"] for row in team.daemon.ctl("deliveries", "--failed")]
         team.receivers.await_records(number, path="/hook/ana")
     number = team.open_case()
     team.receivers.await_records(number, path="/hook/ana")

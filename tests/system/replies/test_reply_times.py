@@ -165,7 +165,7 @@ def test_mail_that_matches_no_case_is_kept_and_reported_once_a_day(env):
     shop = Overdue(env, "imap", delete=True)
     shop.reply("Away", To=ADDRESS, **{"Auto-Submitted": "auto-replied"})
     shop.reply("You promised a call. I will cancel.", From="private@example.org", To=ADDRESS)
-    notice = shop.mail("otto@example.com", "where such mail is kept")
+    notice = shop.mail("otto@example.com", "where such emails are kept")
     assert "1 incoming mail matched no case" in notice["Subject"] and "cancel" not in text(notice)
     shop.reply("Who has these?", To=ADDRESS, Subject="Re: Your team")
     assert shop.mail(ANA, "can't reply to summaries")["Subject"] == "Nothing was recorded"

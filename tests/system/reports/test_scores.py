@@ -127,7 +127,7 @@ def check_scores(daemon: Daemon, kafka: Any, topic: str) -> None:
     points = daemon.ctl("scores", "--from", last - timedelta(70))["trends"][0]["points"]
     assert (points[0]["n"], points[0]["value"]) == (0, None) and sum(p["n"] for p in points) == total(daemon)["nps_responses"]
     assert total(daemon)["nps_text"] in printed(daemon, "scores", "--period", "all")
-    assert "is one of" in printed(daemon, "scores", "--by", "rep", code=64) and "is one of" in printed(daemon, "scores", "--period", "x", code=64)
+    assert "must be one of" in printed(daemon, "scores", "--by", "rep", code=64) and "must be one of" in printed(daemon, "scores", "--period", "x", code=64)
     printed(daemon, "scores", "--for", "ana", code=66)
 
     for again in "second", "third":
@@ -186,7 +186,7 @@ def test_topics_and_fields_in_reports_and_digests(env: Env) -> None:
         return [(t["label"], t["count"], t["previous"]) for t in daemon.ctl("topics", "--from", last - timedelta(6), "--until", last, *words)["topics"]]
 
     assert ranking() == [("Signage", 3, 1), ("billing", 1, 1)] and ranking("--for", "joe")[0] == ("Schilder", 3, 1)
-    assert "6 comments, 1 in no topic" in printed(daemon, "topics")
+    assert "6 comments, 1 without a topic" in printed(daemon, "topics")
     digest = printed(daemon, "digest", "ines", "--until", str(last))
     assert "Top topic: Signage" in digest and "3 of 4" in digest and "They haven't agreed" not in digest and "SIGNS" not in digest, digest
     assert f"NPS {daemon.ctl('scores', '--from', last - timedelta(6), '--until', last)['total']['nps_text']}" in digest, digest

@@ -28,7 +28,7 @@ def test_it_is_waited_for_and_nobody_is_told_that_nothing_changed_when_that_is_n
 
     server.stop()
     daemon.start(is_ready=False)
-    eventually(lambda: "no connection to PostgreSQL" in log(), "it says what it waits for")
+    eventually(lambda: "could not connect to PostgreSQL" in log(), "it says what it waits for")
     server.start()
     daemon.await_ready()
 
@@ -36,7 +36,7 @@ def test_it_is_waited_for_and_nobody_is_told_that_nothing_changed_when_that_is_n
     kafka.produce(topic, answers(40))
     eventually(lambda: "read-only" in daemon.ctl("status")["store"], "the status says so")
     said = subprocess.run(note, capture_output=True, text=True, check=False)
-    assert said.returncode == os.EX_TEMPFAIL and "Nothing has changed" in said.stdout + said.stderr, said
+    assert said.returncode == os.EX_TEMPFAIL and "Nothing was changed" in said.stdout + said.stderr, said
     server.sql("SET default_transaction_read_only = off", UNANSWERED)
     server.set("default_transaction_read_only", "off")
     eventually(lambda: server.sql("SELECT sum(next_offset) FROM kafka_offset") == "40", "it goes on by itself")
@@ -46,7 +46,7 @@ def test_it_is_waited_for_and_nobody_is_told_that_nothing_changed_when_that_is_n
         server.kill()
         words = telling.communicate()[0]
     assert telling.returncode == os.EX_TEMPFAIL and "not known yet" in words, words
-    assert "Nothing has changed" not in words and "not done" not in words, words
+    assert "Nothing was changed" not in words and "not done" not in words, words
     server.start()
     eventually(lambda: daemon.ctl("status")["store"] == "ok", "it is back")
     assert daemon.ctl(*note[3:])["repeated"]

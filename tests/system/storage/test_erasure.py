@@ -86,21 +86,21 @@ def test_only_an_unambiguous_match_is_exported_or_erased(env: Env, level: str, p
             assert "upset" not in said
     for unknown in ["C-9"], ["900123"], ["1"], ["c-lang", "--exact"]:
         code, said = run(company, "forget", "--customer", *unknown)
-        assert code == 0 and "Nothing was found" in said and "is erased" not in said, said
+        assert code == 0 and "Nothing was found" in said and "was erased" not in said, said
     assert erased(company) == set()
 
     assert "Petra Lang of C-LANG is upset" in run(company, "export", "--customer", f"Petra <{PETRA.title()}>")[1]
     code, said = run(company, "forget", "--customer", PETRA)
-    assert code == 0 and "Customer C-LANG is erased" in said and "dead letters number 1" in said, said
+    assert code == 0 and "Customer C-LANG was erased" in said and "dead letters number 1" in said, said
     assert "NOT ERASED" in said and f"{petra} (matches by phone number" in said, said
     assert erased(company) == {1}
     assert "NOT ERASED" not in run(company, "forget", "--case", "5")[1]
     assert run(company, "forget", "--case", "5") == (66, "case 5 is already erased")
-    assert f"{nadia} is erased" in run(company, "forget", "--customer", "nadia@example.org")[1]
+    assert f"{nadia} was erased" in run(company, "forget", "--customer", "nadia@example.org")[1]
     said = run(company, "forget", "--customer", "C-2")[1]
     assert all(words in said for words in ("C-3 (matches by email address; case 3)", "dead letters number 3", "in dead letter 2")), said
     assert "dead letters number 2" in run(company, "forget", "--exact", "--customer", "Tom Berg")[1]
-    assert "may cover several people" in run(company, "forget", "--customer", "ACME", "--plan")[1]
+    assert "may belong to several people" in run(company, "forget", "--customer", "ACME", "--plan")[1]
     assert erased(company) == {1, 2, 4, 5}
     stored = b"".join(file.read_bytes() for file in env.folder.rglob("*") if "closedloop.db" in str(file) and file.is_file())
     assert not any(word in stored.lower() for word in (b"petra", b"nadia", b"900123", b"tom berg", b"t@berg"))
@@ -154,7 +154,7 @@ def test_erasures_and_unsubscriptions_survive_a_restore(env: Env, way: str) -> N
         if way == "no journal":
             Path(f"{shop.daemon.store}.in-force/erasures.txt").unlink()
         said = offline(shop, "--restore", backup)
-        assert {"damaged": "taken from the journal", "empty first": "WARNING"}.get(way, "are carried over") in said, said
+        assert {"damaged": "taken from the journal", "empty first": "WARNING"}.get(way, "were carried over") in said, said
         assert not list(env.folder.glob("*-shm"))
     before = len(list(shop.receivers.mails()))
     shop.start()
@@ -163,7 +163,7 @@ def test_erasures_and_unsubscriptions_survive_a_restore(env: Env, way: str) -> N
     assert {case["customer"] for case in shop.ctl("cases")} == {None, "C-STAY", "C-STOP", "C-BACK", "C-NEW"}, "Bob complained again"
     assert erased(shop) == {1, 2} and len(shop.ctl("cases")) == 6
     shop.dropped(6, "stopped" if way == "empty first" else "the customer has unsubscribed")
-    shop.mail("otto@example.com", "must be repeated" if way == "empty first" else "that this machine knew of were kept")
+    shop.mail("otto@example.com", "must be repeated" if way == "empty first" else "known to this machine were kept")
     assert not re.search("Olga|Noid|Petra|Bob Back|To: .*sue@", sent_since(shop, before))
 
 
@@ -203,7 +203,7 @@ def test_a_lost_machine_says_that_erasures_are_lost_and_takes_them_before_the_st
     shop.kafka.produce(shop.topic, [person("C-NEW", "Nina New")])
     shop.mail("ana@example.com", "Nina New")
     assert [case["customer"] for case in shop.ctl("cases")] == ["C-NEW", "C-STAY", None]
-    shop.mail("otto@example.com", "may be lost, and must be repeated")
+    shop.mail("otto@example.com", "may have been lost and must be repeated")
     assert not re.search("Petra|Olga", sent_since(shop, before))
 
 

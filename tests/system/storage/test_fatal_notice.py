@@ -67,7 +67,7 @@ def test_a_notice_that_reached_nobody_is_tried_again(env: Env):
     site.receivers.http("/hook/joe", {"status": 503})
     assert site.fails() == 65 and site.fails() == 65
     assert len(list(site.receivers.records("http", "/hook/joe"))) == 1
-    assert "could not notify the operators" in env.logs()
+    assert "could not notify operators" in env.logs()
     site.receivers.http("/hook/joe", {"status": 200})
     faults.clock(HOUR)
     assert site.fails() == 65 and len(site.notices()) == 1
@@ -94,7 +94,7 @@ def test_a_disk_that_fails_while_the_daemon_runs_is_reported_once(env: Env):
 def test_with_a_read_only_state_folder_the_stamp_is_in_the_runtime_folder(env: Env):
     site = Site(env)
     assert site.fails(site.state, site.runtime) == 73
-    assert not site.notices() and "no stamp file" in env.logs()
+    assert not site.notices() and "the daily limit cannot be recorded" in env.logs()
     assert site.fails(site.state) == 73 and site.fails(site.state) == 73
     assert len(site.notices()) == 1 and "must be writable" in site.notices()[0], site.notices()
 

@@ -255,7 +255,7 @@ def test_status_states_a_restore_and_operators_are_told_once(env: Env) -> None:
     site.daemon.start()
     restore = await_restore(site, 1)
     assert site.cases()["Early"]["opened_at"] <= restore["since"] < lost_at < restore["at"]
-    assert re.search("RESTORED .* alerts may repeat", said(site.daemon, "status"))
+    assert re.search("RESTORED .* Alerts sent since then may be repeated", said(site.daemon, "status"))
     assert "NONE YET" not in said(site.daemon, "status")
     assert site.daemon.stop() == 0
     site.daemon.start()

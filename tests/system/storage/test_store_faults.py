@@ -112,7 +112,7 @@ def test_on_a_full_disk_reading_pauses_and_what_people_do_is_still_recorded(env:
     disk.exhaust()
     assert "the disk is full" in daemon.ctl("status")["store"] and not ballast.exists()
     code, said = timed_ctl(daemon, "backup", env.folder / "disk" / "backup")
-    assert code == 75 and "on another one" in said, said
+    assert code == 75 and "on another disk" in said, said
     code, words = daemon.get("/readyz")
     assert code == 503 and "store: the disk is full" in words, words
     disk.manager.await_status("DATABASE: the disk is full")
@@ -157,8 +157,8 @@ def test_on_a_disk_without_any_room_everybody_is_answered_with_words(env: Env):
     daemon = disk.daemon
     disk.exhaust()
     said = until_refused(disk, lambda number: timed_ctl(daemon, "assign", 1, "--to", ("ben", "joe")[number % 2]))
-    assert said[0] == 75 and "not done: the database cannot be written to" in said[1], said
-    assert "Nothing has changed" in said[1]
+    assert said[0] == 75 and "not done: the database is not writable" in said[1], said
+    assert "Nothing was changed" in said[1]
     assert until_refused(disk, lambda _: timed_ctl(daemon, "attempt", 1, "--by", "joe"))[0] == 75    # writes less
     case = daemon.ctl("case", 1)["case"]
     assert timed_ctl(daemon, "attempt", 1, "--by", "joe")[0] == 75
@@ -175,7 +175,7 @@ def test_on_a_disk_without_any_room_everybody_is_answered_with_words(env: Env):
         policy.write_text(text.replace("version = 1;", f"version = {number + 2};"), encoding="utf-8")
         return timed_ctl(daemon, "reload")
     code, words = until_refused(disk, reload)
-    assert code == 75 and "full" in words and "not now" in words, words
+    assert code == 75 and "full" in words and "not reloaded" in words, words
     disk.make_room()
     eventually(lambda: daemon.ctl("status")["store"] == "ok", "it goes on by itself")
     assert timed_ctl(daemon, "reload")[0] == 0
@@ -184,7 +184,7 @@ def test_on_a_disk_without_any_room_everybody_is_answered_with_words(env: Env):
     ids = [alert["data"]["response"]["id"] for alert in disk.alerts() if alert["data"]["recipient"]["why"] == "owner"]
     assert len(set(ids)) == len(disk.produced)
     assert daemon.stop() == 0, daemon.log_tail()
-    env.fault("Store: the disk is full to the last byte", within=60, over=60, logged="the database cannot be written to",
+    env.fault("Store: the disk is full to the last byte", within=60, over=60, logged="the database is not writable",
               noticed="acts are refused with words and exit code 75, questions are answered; /readyz answers 503; what was "
               "refused has not happened")
 
@@ -202,7 +202,7 @@ def test_a_full_disk_repeats_nothing_keeps_the_watchdog_fed_and_goes_on_when_the
     eventually(disk.daemon.is_settled, "all is sent")
     assert len(disk.alerts()) == len(disk.produced), "nothing twice"
     assert disk.daemon.stop() == 0, disk.daemon.log_tail()
-    env.fault("Store: the disk is full", within=60, over=60, logged="the database cannot be written to",
+    env.fault("Store: the disk is full", within=60, over=60, logged="the database is not writable",
               noticed="/readyz answers 503, closedloopctl status says so; reading pauses, and goes on by itself")
 
 
@@ -320,17 +320,17 @@ def test_a_store_that_is_not_as_it_should_be_is_refused_with_what_to_do(env: Env
         db.execute("PRAGMA user_version = 99")
     db.close()
     code, said = refused(env, daemon)
-    assert code == 78 and "version 99" in said and "Install the newer closedloopd again" in said, said
+    assert code == 78 and "version 99" in said and "Reinstall the newer closedloopd" in said, said
     missing = env.daemon(env.config(kafka, topic, None, {"closedloopd.conf": {
         "store.sqlite": str(env.folder / "nowhere" / "closedloop.db")}}))
     code, said = refused(env, missing)
-    assert code == 73 and "Create the folder first" in said, said
+    assert code == 73 and "Create the directory first" in said, said
     folder = env.folder / "fixed"
     folder.mkdir()
     fixed = env.daemon(env.config(kafka, topic, None, {"closedloopd.conf": {"store.sqlite": str(folder / "closedloop.db")}}))
     code, said = refused(env, fixed, ["unshare", "-rm", "sh", "-c",
                                       'mount --bind "$0" "$0" && mount -o remount,ro,bind "$0" && exec "$@"', str(folder)])
-    assert code == 73 and "can only be read" in said and "must be writable by the user" in said, said
+    assert code == 73 and "read-only file system" in said and "must be writable by the user" in said, said
     assert not any(folder.iterdir())
     env.fault("Store: the file is somebody else's, open to others, of a newer version, or its folder is missing or read-only",
               within=60, over="do what the line says", logged="the service cannot start", log=said,
@@ -360,7 +360,7 @@ def test_a_backup_that_is_taken_under_load_is_restored_and_the_same_answers_open
     assert daemon.metric("closedloop_backup_age_seconds") == float("inf")
     backup = env.folder / "closedloop.backup"
     code, said = timed_ctl(daemon, "backup", backup)
-    assert code == 0 and "made and checked" in said, said
+    assert code == 0 and "made and verified" in said, said
     assert backup.stat().st_mode & 0o777 == 0o600 and not Path(f"{backup}.part").exists()
     assert backup.read_bytes()[18:20] == b"\x01\x01", "a file of its own, without a write-ahead log"
     status = daemon.ctl("status")
@@ -374,7 +374,7 @@ def test_a_backup_that_is_taken_under_load_is_restored_and_the_same_answers_open
     copy.close()
     assert rows == offsets == len(at_backup) > 200, "one moment of the store, offsets and cases together"
     code, said = timed_ctl(daemon, "backup", backup)
-    assert code == 73 and "is there already" in said, "it would have written over a backup"
+    assert code == 73 and "already exists" in said, "it would have written over a backup"
     produced += kafka.produce(topic, unhappy_answers(300, "after"))
     settled(daemon, produced, receivers)
     done = subprocess.run([str(daemon.program), "-c", str(daemon.config), "--restore", str(backup)], capture_output=True,
@@ -398,7 +398,7 @@ def test_a_backup_that_is_taken_under_load_is_restored_and_the_same_answers_open
     assert case_ids(restored) == before and set(at_backup.items()) <= set(before.items()), "promise S1"
     restored.close()
     assert count.stored_cases == 1800
-    env.fault("Store: lost, and restored from a backup", within=60, over=120, logged="a backup of the database was made",
+    env.fault("Store: lost, and restored from a backup", within=60, over=120, logged="database backup completed",
               lost="acts since the backup", noticed="what came since the backup is read again from Kafka: the same cases, "
               "the same ids, repeated messages under the same webhook-id")
 
@@ -443,14 +443,14 @@ def test_a_backup_that_cannot_be_made_or_is_damaged_says_why_and_leaves_nothing_
     assert code in (65, 74) and "no backup was made" in said, said
     assert not list(env.folder.glob("third.backup*"))
     env.fault("Store: a backup finds that the database is corrupt", within=10, over="closedloopd --restore BACKUP",
-              logged="a backup of the database failed", lost="what was done since the backup and is not in Kafka",
+              logged="a database backup failed", lost="what was done since the backup and is not in Kafka",
               noticed="closedloopctl backup says what is damaged and makes no file")
 
 
 def test_backup_and_restore_work_in_the_hardened_unit(env: Env):
     found = started()
     backup, store = "/var/lib/closedloop/monday.backup", found.file("/var/lib/closedloop/closedloop.db")
-    assert "made and checked" in found.ask("closedloopctl", "backup", backup)
+    assert "made and verified" in found.ask("closedloopctl", "backup", backup)
     assert found.run("closedloopctl", "backup", "/etc/closedloop/monday.backup").returncode == 73, "outside its folder"
     owner, sound = store.stat().st_uid, found.file(backup).read_bytes()
     assert found.file(backup).stat().st_uid == owner != 0

@@ -27,5 +27,5 @@ def test_a_store_whose_file_is_removed_is_said_at_once_and_a_backup_saves_it(env
     assert len(produced) == 5
     eventually(lambda: daemon.ctl("status")["cases"]["open"] == 25, "every case is there, and it goes on")
     env.fault("Store: its file is removed while the daemon runs", within=10, over="closedloopctl backup, --restore",
-              logged="the database cannot be written to", noticed="nothing is read or recorded any more; status says what "
+              logged="the database is not writable", noticed="nothing is read or recorded any more; status says what "
               "to do before a stop")

@@ -115,12 +115,12 @@ def test_a_copy_is_refused_or_whole(env: Env) -> None:
     for harm in "NEW.acts = 0; RETURN NEW", "RETURN NULL":
         server.sql(f"CREATE OR REPLACE FUNCTION harm() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN {harm}; END'",
                    "CREATE OR REPLACE TRIGGER harm BEFORE INSERT ON tally FOR EACH ROW WHEN (NEW.day = 4) EXECUTE FUNCTION harm()")
-        assert "the table tally reads back other than it was written" in migrate(there, "--from", first, code=65)
+        assert "the table tally differs from the original after copying" in migrate(there, "--from", first, code=65)
         assert server.sql("SELECT cases_open, (SELECT count(*) FROM cases) FROM figure") == "0|0"
     server.sql("DROP FUNCTION harm CASCADE")
-    assert "All data is in PostgreSQL now" in migrate(there, "--from", first)
+    assert "All data is now in PostgreSQL" in migrate(there, "--from", first)
     assert "is not empty" in migrate(there, "--from", first, code=73)
-    assert "is there already" in migrate(there, "--to", first, code=73)
+    assert "already exists" in migrate(there, "--to", first, code=73)
     server.sql("ALTER TABLE tally RENAME TO lost")
     assert "Nothing was copied" in migrate(there, "--to", env.folder / "back.db", code=78) and not list(env.folder.glob("back*"))
 

@@ -51,7 +51,7 @@ def test_each_reader_sees_accounts_through_their_own_cases(env: Env) -> None:
     assert [item["what"] for item in sol["commitments"]] == ["Refund 2"] and "Refund 5" in company.output("account", "kept ltd")
     assert [item["what"] for item in company.ctl("account", SOL, "--for", "otto")["commitments"]] == [None]
     for words in (("Secret Ltd", "--for", "joe"), ("Nobody Ltd",), ("n/a",), ("Shadow Ltd",)):
-        with pytest.raises(CtlError, match="found no case"):
+        with pytest.raises(CtlError, match="no case belongs"):
             company.ctl("account", *words)
     crm, south = (System(company.listen, token_of(name)) for name in ("crm", "south"))
     assert crm.ask("accounts").said == everything and crm.ask(f"account?name={quote(SOL)}").said == sol

@@ -114,7 +114,7 @@ def test_kafka_and_the_socket_against_every_command(env: Env) -> None:
     records = [{"case": 1, "act": command["name"], "by": "administrator" if command["interfaces"] & KAFKA else "ana"} for command in commands()]
     tell(company.kafka, topic, *records)
     letters = eventually(lambda: len(rows := company.ctl("dead-letters", "--limit", 1000)) == len(records) and rows, "all are set aside")
-    assert all(row["reason"].startswith(("act is one of", "by is required: who did it")) for row in letters), letters
+    assert all(row["reason"].startswith(("act must be one of", "by is required: give the person")) for row in letters), letters
     assert actions_on(company, 1) == []
     names = {command["name"] for command in commands() if command["interfaces"] & CLI}
     for command in commands():

@@ -279,11 +279,11 @@ static int not_mine(Txn *tx, Subject *s, Act *act, Party *ret)
         bool is_theirs = text_equal(act->by, s->c.owner) || text_is(act->by, "administrator") ||
                          group_has(s->scene.owner.group, act->by);
         if (!is_theirs)
-                return act_refuse(tx->batch, act, "it is not theirs: it is with " TEXT_F, TEXT_ARG(s->c.owner));
+                return act_refuse(tx->batch, act, "this is not their case: it belongs to " TEXT_F, TEXT_ARG(s->c.owner));
         int r = owner_next(tx, s, ret);
         if (r >= 0 && text_equal(party_id(*ret), s->c.owner))
                 return act_refuse(tx->batch, act,
-                                  "nobody else is named for it by the routes; assign gives it to somebody");
+                                  "no other route matches this case; use assign to choose an owner");
         return r;
 }
 
@@ -538,8 +538,8 @@ static int key_look(Txn *tx, const CaseEvent *event, Act *act)
                 return 0;
         }
         return act_refuse(tx->batch, act,
-                          "this key stands for another act: %s of case %lld by " TEXT_F ", told at " TEXT_F
-                          ". Each act has a key of its own",
+                          "this key was already used for another action: %s of case %lld by " TEXT_F ", recorded at " TEXT_F
+                          ". Use a new key for each action",
                           event_kind_text(known.event.kind), (long long)known.case_number, TEXT_ARG(known.event.by),
                           TEXT_ARG(time_words(tx, act, known.event.at)));
 }
@@ -562,8 +562,8 @@ static int time_look(const Txn *tx, const Subject *s, Act *act, CaseEvent *event
                 (void)act_reject(act, "at", PHRASE("the time cannot be before the customer's response"));
         if (at.us < asked_at.us && (is_said || act->kind != EVENT_NOTE))
                 return act_refuse(tx->batch, act,
-                                  "%s before the answer that the case is about, or before it was opened again: " TEXT_F,
-                                  is_said ? "this time is" : "it was told", TEXT_ARG(time_words(tx, act, asked_at)));
+                                  "%s before the case's response or latest reopening, at " TEXT_F,
+                                  is_said ? "this time is" : "this action was sent", TEXT_ARG(time_words(tx, act, asked_at)));
         if (!is_said)
                 event->happened_at = wall_later(act->told_at, asked_at);
         if (!is_said && act->kind == EVENT_CLOSE)
@@ -600,7 +600,7 @@ static int identity_check(Txn *tx, const Case *c, Act *act)
 {
         if (id_is_set(act->case_id)) {
                 act->is_outdated = memcmp(&act->case_id, &c->id, sizeof(c->id)) != 0;
-                return act->is_outdated ? act_refuse(tx->batch, act, "the case of this number has another ID") : 0;
+                return act->is_outdated ? act_refuse(tx->batch, act, "the case with this number has a different ID") : 0;
         }
         if (act->is_customers || !wall_is_set(act->told_at) || !wall_before(act->told_at, c->opened_at))
                 return 0;
@@ -644,14 +644,15 @@ static int act_perform(Txn *tx, Subject *s, Act *act, int (*decide)(Txn *, Subje
         if (r < 0 || act->is_done)
                 return r;
         if (act->is_outdated)
-                return act_refuse(tx->batch, act, "the case has changed since");
+                return act_refuse(tx->batch, act, "the case has changed in the meantime");
         if (!act->is_customers && !by_is_known(tx, act->by))
-                return act_refuse_unknown(tx, act, act->by, "nobody in people.csv has this id");
+                return act_refuse_unknown(tx, act, act->by, "nobody in people.csv has this ID");
         if (s->c.is_drill && s->c.state == CASE_CLOSED)
                 return act_refuse(tx->batch, act, PHRASE("the case is closed"));
         if (s->c.mode == MODE_UNIT && (is_about_a_call(act->kind) || act->outcome == OUTCOME_LOST))
                 return act_refuse(tx->batch, act,
-                                  "this case is a unit's, nobody is called in it: note, commit, refer, assign, or "
+                                  "this case is about a unit and has no customer to call; use note, commit, refer "
+                                  "or assign, or "
                                   "close it as already-handled or not-a-complaint");
         r = time_look(tx, s, act, &event);
         if (r >= 0 && !act->reason)

@@ -24,9 +24,9 @@ static Text helper_id(const LadderScene *scene, StepList tells)
 int resolve_escalate(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
         if (text_trim(act->note).len == 0)
-                return act_refuse(tx->batch, act, "it takes a reason: what they can help with");
+                return act_refuse(tx->batch, act, "a reason is required: say what the manager can help with");
         if (case_mode_tells_nobody(s->c.mode))
-                return act_refuse(tx->batch, act, "it is a shadow case: nobody is told of it");
+                return act_refuse(tx->batch, act, "this is a shadow case, so nobody is notified");
         LadderScene scene = s->scene;
         event->tells = ladder_tell_above(&scene, MESSAGE_HELP_NEEDED, tx->arena);
         if (event->tells.count > 0 && text_equal(event->tells.items[0].recipient, act->by)) {

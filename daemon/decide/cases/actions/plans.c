@@ -25,7 +25,7 @@ static bool due_is_ahead(const Txn *tx, Act *act, CaseEvent *event)
 {
         event->due_at = act->due;
         if (!wall_is_set(act->due))
-                return act_refuse(tx->batch, act, "it takes a time: when it is to be") != 0;
+                return act_refuse(tx->batch, act, "a time is required") != 0;
         if (act->due.us <= tx->now.us)
                 return act_reject(act, "due", PHRASE("the time must be in the future")) != 0;
         if (act->due.us > wall_add(tx->now, AHEAD_MAX).us)
@@ -65,7 +65,7 @@ int resolve_appointment(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 return 0;
         if (s->c.state == CASE_OPEN && !ladder_allows_appointment(&s->scene, act->due)) {
                 (void)act_reject(act, "due", PHRASE("the appointment is further ahead than your company allows; choose an earlier date"));
-                return act_refuse(tx->batch, act, "the customer would wait too long: an appointment is within " TEXT_F,
+                return act_refuse(tx->batch, act, "the customer would wait too long: an appointment must be within " TEXT_F,
                                   TEXT_ARG(delay_text(tx->arena, s->policy->appointment_within)));
         }
         if (s->c.state == CASE_OPEN && s->c.mode == MODE_LIVE) {
@@ -124,10 +124,10 @@ static int promise(Txn *tx, Subject *s, Act *act, Party keeper, CaseEvent *event
 {
         bool is_new_to_them = !text_equal(party_id(keeper), act->by);
         if (text_trim(act->note).len == 0)
-                return act_refuse(tx->batch, act, "it takes the words: what was promised");
+                return act_refuse(tx->batch, act, "a description of the commitment is required");
         const size_t open = commitments_count(&s->c);
         if (open >= COMMITMENTS_MAX || s->c.follow_ups.count >= FOLLOW_UPS_MAX)
-                return act_refuse(tx->batch, act, "%zu promises of this case are open already", open);
+                return act_refuse(tx->batch, act, "this case already has %zu open commitments", open);
         event->keeper = party_id(keeper);
         if (due_is_ahead(tx, act, event) && is_told_of(s))
                 follow_up_commitment(&s->scene, &s->c, keeper, is_new_to_them, tx->arena, event);
@@ -160,7 +160,7 @@ static const FollowUp *promise_choose(Txn *tx, const Case *c, Act *act)
                             TEXT_ARG(f->what));
         }
         if (count > 1)
-                act_refuse(tx->batch, act, "several commitments are open. Say which: " TEXT_F,
+                act_refuse(tx->batch, act, "several commitments are open. Choose one: " TEXT_F,
                            TEXT_ARG(buffer_text(&open)));
         else if (!found) {
                 act->problem = PHRASE("this commitment is no longer open");
@@ -268,7 +268,7 @@ int act_refuse_unknown(const Txn *tx, Act *act, Text given, const char *reason)
                 const Person *p = &roster->persons[i];
                 if (text_fold_equal(tx->arena, p->id, given) || text_fold_equal(tx->arena, p->name, given) ||
                     text_fold_equal(tx->arena, p->email, given))
-                        return act_refuse(tx->batch, act, "%s; " TEXT_F " has the id " TEXT_F, reason,
+                        return act_refuse(tx->batch, act, "%s; " TEXT_F " has the ID " TEXT_F, reason,
                                           TEXT_ARG(p->name), TEXT_ARG(p->id));
         }
         const Suggestion nearest = roster_suggestion(roster, given, tx->now);

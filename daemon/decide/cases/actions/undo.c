@@ -69,7 +69,7 @@ static int refuse_undone(const Txn *tx, const Past *p, Act *act, int32_t number)
                 i = act_last(p, act, i - 1);
         if (i == 0)
                 return act_refuse(tx->batch, act, PHRASE("this has already been undone"));
-        return act_refuse(tx->batch, act, "that was taken back already. --event %d takes back the %s before it", i,
+        return act_refuse(tx->batch, act, "that was already undone. --event %d undoes the %s before it", i,
                           event_kind_text(past_event(p, i)->kind));
 }
 
@@ -80,10 +80,10 @@ static int act_choose(const Txn *tx, const Past *p, Act *act, int32_t *ret)
         int64_t number = act->event > 0 ? act->event : act_last(p, act, p->count);
         *ret = 0;
         if (number == 0)
-                return act_refuse(tx->batch, act, "there is nothing that " TEXT_F " has done with it",
+                return act_refuse(tx->batch, act, "there is no action by " TEXT_F " to undo in this case",
                                   TEXT_ARG(act->by));
         if (number > p->count || !is_of_a_person(past_event(p, (int32_t)number)))
-                return act_refuse(tx->batch, act, "event %lld is nothing that a person has done", (long long)number);
+                return act_refuse(tx->batch, act, "event %lld is not a person's action, so it cannot be undone", (long long)number);
         const CaseEvent *e = past_event(p, (int32_t)number);
         if (e->kind == EVENT_UNDO || undone_by(p, (int32_t)number) > 0)
                 return refuse_undone(tx, p, act, (int32_t)number);
@@ -96,8 +96,8 @@ static int act_choose(const Txn *tx, const Past *p, Act *act, int32_t *ret)
         if (!is_administrator && (!text_equal(e->by, act->by) || asked_at.us >= until.us)) {
                 act->problem = PHRASE("you can only undo your own actions, and only within 10 minutes");
                 return act_refuse(tx->batch, act,
-                                  "the %s was told by " TEXT_F
-                                  ", who can take it back for %d minutes; then an administrator can",
+                                  "the %s was recorded by " TEXT_F
+                                  ", who can undo it within %d minutes; after that, only an administrator can",
                                   event_kind_text(e->kind), TEXT_ARG(e->by), UNDO_MINUTES);
         }
         if (e->is_mark && (act->reason = mark_undo_refusal(p->events, (int32_t)number)))
@@ -456,7 +456,7 @@ int resolve_undo(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 int resolve_reopen(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
         if (text_trim(act->note).len == 0)
-                return act_refuse(tx->batch, act, "it takes a reason: what has happened since");
+                return act_refuse(tx->batch, act, "a reason is required: say what has happened since");
         if (s->c.state == CASE_OPEN)
                 return 0; /* the table knows what to say */
         subject_say(s, PHRASE("Reopened by %who%: %what%"), act->by, text_trim(act->note));

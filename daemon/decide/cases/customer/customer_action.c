@@ -175,7 +175,7 @@ static int confirmation_prepare(Txn *tx, Subject *s, Act *act, const EventRow *n
                 earlier += newest[i].event.kind == EVENT_CONFIRM && !newest[i].event.is_mark;
         act->is_done = act->is_repeated = !has_words && earlier > 0;
         if (has_words && earlier >= UNANSWERED_MAX)
-                return act_reject(act, "comment", "the customer has written too often without an answer");
+                return act_reject(act, "comment", "the customer has sent too many unanswered messages");
         event->answers = events_await_mark(&s->c, newest, count) && !unanswered_threat(newest, count, tx->arena).data;
         if (has_words)
                 subject_use_successor_if_owner_left(tx, s);
@@ -192,7 +192,7 @@ static int message_needing_reply_prepare(Txn *tx, Subject *s, Act *act, const Ev
         const EventRow *first;
         const int unanswered = unanswered_messages_count(newest, count, 0, &first);
         if (unanswered >= UNANSWERED_MAX && !is_first_confirmation(&s->c, act))
-                return act_reject(act, "comment", "the customer has written too often without an answer");
+                return act_reject(act, "comment", "the customer has sent too many unanswered messages");
 
         event->wants_answer = true;
         reply_deadline_start(tx, s, s->c.sequence + 1, tx->now, event);

@@ -70,7 +70,7 @@ typedef enum Availability {
         AVAILABLE_LATE,
 } Availability;
 
-static const char *const AVAILABILITY_TEXTS[] = { " who are at work ", " who start before the deadline ", " who are not away " };
+static const char *const AVAILABILITY_TEXTS[] = { " who are at work, ", " who start before the deadline, ", " who are not away, " };
 
 static Availability member_availability(const Subject *s, const CaseEvent *event, const Person *p)
 {
@@ -127,9 +127,9 @@ int owner_choose_member(Txn *tx, const Subject *s, Party *owner, CaseEvent *even
         if (r < 0 || !p)
                 return r;
         Text how = group->sharing == SHARING_LEAST_LOADED
-                           ? arena_textf(tx->arena, " is least loaded, with %lld open", (long long)load)
-                   : last.data ? arena_join(tx->arena, TEXT(" is next after "), last, TEXT(", round robin"))
-                               : TEXT(" is first, round robin");
+                           ? arena_textf(tx->arena, " is least loaded (open cases: %lld)", (long long)load)
+                   : last.data ? arena_join(tx->arena, TEXT(" is next after "), last, TEXT(" (round robin)"))
+                               : TEXT(" is first (round robin)");
         choice_add(tx, event,
                    arena_join(tx->arena, TEXT("of those in "), group->id,
                               text_from(AVAILABILITY_TEXTS[member_availability(s, event, p)]), p->id, how));
@@ -164,7 +164,7 @@ int owner_apply_budget(Txn *tx, const Subject *s, Party *owner, CaseEvent *event
         if (r != 0)
                 return MIN_OF(r, 0);
         const Staff staff = txn_staff(tx);
-        Text over = arena_textf(tx->arena, TEXT_F " has had the budget of %lld this week: ", TEXT_ARG(full->id),
+        Text over = arena_textf(tx->arena, TEXT_F " has reached the weekly budget of %lld: ", TEXT_ARG(full->id),
                                 (long long)budget->cases);
         for (size_t i = 0; i < budget->above_count && r == 0 && !*ret_waits; i++) {
                 Text way = budget->above[i];
@@ -183,7 +183,7 @@ int owner_apply_budget(Txn *tx, const Subject *s, Party *owner, CaseEvent *event
         }
         choice_add(tx, event,
                    arena_join(tx->arena, over,
-                              *ret_waits ? TEXT("it waits for the morning's list") : TEXT("nobody else has room")));
+                              *ret_waits ? TEXT("the case waits for the morning list") : TEXT("nobody else has capacity")));
         if (*ret_waits)
                 event->cover = (Cover){ COVER_BUDGET, full->id };
         return r;

@@ -47,7 +47,7 @@ static int refuser_replace(Txn *tx, Subject *s, CaseEvent *event, Party *next)
         else
                 other = substitute_find(&staff, s->scene.owner, COVERING_NEW_WORK, party_id(*next), tx->arena).party;
         if (party_is_somebody(other)) {
-                event->choice = arena_join(tx->arena, party_id(*next), TEXT(" has given it away before"));
+                event->choice = arena_join(tx->arena, party_id(*next), TEXT(" has already passed this case on"));
                 *next = other;
         }
         return MIN_OF(r, 0);

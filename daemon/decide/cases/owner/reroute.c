@@ -6,7 +6,7 @@ static int case_reassign_to_routed_owner(Txn *tx, Subject *s, Party next)
 {
         CaseEvent event = { .kind = EVENT_ASSIGN, .engine = CASE_ENGINE, .at = tx->now, .by = TEXT("policy") };
         CaseOutcome outcome;
-        event.choice = arena_textf(tx->arena, "routed again at severity %s", severity_text(s->c.severity));
+        event.choice = arena_textf(tx->arena, "rerouted at severity %s", severity_text(s->c.severity));
         const int r = owner_choose_member(tx, s, &next, &event);
         if (r < 0 || text_equal(event.owner, s->c.owner))
                 return r;

@@ -372,14 +372,14 @@ int engine_start(Engine *engine, Config *config, WallTime now, Arena *arena, Tex
 static const struct {
         const char *name, *gone;
 } KINDS[CHANGE_KIND_MAX] = {
-        [CHANGE_PEOPLE] = { "people", "gone" },
-        [CHANGE_GROUPS] = { "groups", "gone" },
-        [CHANGE_TERRITORIES] = { "territories", "gone" },
-        [CHANGE_CHANNELS] = { "channels", "gone" },
-        [CHANGE_SOURCES] = { "sources", "gone" },
-        [CHANGE_RULES] = { "rules", "gone" },
+        [CHANGE_PEOPLE] = { "people", "removed" },
+        [CHANGE_GROUPS] = { "groups", "removed" },
+        [CHANGE_TERRITORIES] = { "territories", "removed" },
+        [CHANGE_CHANNELS] = { "channels", "removed" },
+        [CHANGE_SOURCES] = { "sources", "removed" },
+        [CHANGE_RULES] = { "rules", "removed" },
         [CHANGE_OWNERS] = { "owners", "lose territories to others" },
-        [CHANGE_ADDRESSES] = { "addresses", "were somebody else's" },
+        [CHANGE_ADDRESSES] = { "addresses", "belonged to somebody else" },
 };
 
 enum {
@@ -416,19 +416,19 @@ void change_put(const Change *change, Buffer *b)
         Buffer words = buffer_in(b->arena);
         const char *least = change->open_cases.is_more ? "at least " : "";
         if (change->cases > 0 && change->open_cases.handed > change->cases)
-                buffer_putf(&words, "%s%lld go to others; still to be called: " TEXT_F, least,
+                buffer_putf(&words, "%s%lld will be reassigned; still to be called: " TEXT_F, least,
                             (long long)change->open_cases.handed, TEXT_ARG(change->owners));
         else if (change->cases > 0)
-                buffer_putf(&words, "%lld go to others: " TEXT_F, (long long)change->cases, TEXT_ARG(change->owners));
+                buffer_putf(&words, "%lld will be reassigned: " TEXT_F, (long long)change->cases, TEXT_ARG(change->owners));
         else if (change->open_cases.handed > 0)
-                buffer_putf(&words, "%s%lld go to others", least, (long long)change->open_cases.handed);
+                buffer_putf(&words, "%s%lld will be reassigned", least, (long long)change->open_cases.handed);
         if (change->open_cases.retimed > 0)
-                buffer_putf(&words, "%s%s%lld get other due times", words.len > 0 ? "; " : "", least,
+                buffer_putf(&words, "%s%s%lld will be rescheduled", words.len > 0 ? "; " : "", least,
                             (long long)change->open_cases.retimed);
         if (words.len > 0)
                 line_put(b, "open cases", &words);
         words = buffer_in(b->arena);
-        buffer_putf(&words, "%lld go to others", (long long)change->open_cases.commitments);
+        buffer_putf(&words, "%lld will be reassigned", (long long)change->open_cases.commitments);
         if (change->open_cases.commitments > 0)
                 line_put(b, "commitments", &words);
         buffer_put(b, change->open_cases.lines);

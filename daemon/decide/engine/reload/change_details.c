@@ -208,7 +208,7 @@ static void policies_compare(const Config *before, const Config *next, Arena *ar
                 for (const Policy *was = before->policies; was < before->policies + before->policy_count; was++)
                         if (text_equal(was->name, is->name) && was->version != is->version)
                                 buffer_putf(detail_add(change, "policy", arena),
-                                            TEXT_F ": version %d is for new cases; open cases keep their version",
+                                            TEXT_F ": version %d applies to new cases; open cases keep their version",
                                             TEXT_ARG(is->name), is->version);
 }
 
@@ -257,9 +257,9 @@ static void topic_compare(const Source *was, const Source *is, Arena *arena, Cha
         if (was && !text_equal(was->topic, is->topic))
                 buffer_putf(detail_add(change, "source", arena),
                             TEXT_F ": topic changed from " TEXT_F " to " TEXT_F "%s; records left in " TEXT_F
-                                   " are not read",
+                                   " will not be read",
                             TEXT_ARG(is->name), TEXT_ARG(was->topic), TEXT_ARG(is->topic),
-                            is->start == START_LATEST ? ", whose recent responses will alert" : "",
+                            is->start == START_LATEST ? ", whose recent responses will trigger alerts" : "",
                             TEXT_ARG(was->topic));
 }
 
@@ -336,7 +336,7 @@ static void handover_report(const Handovers *all, const Handover *h, Change *cha
                 buffer_putf(b, "; " TEXT_F, TEXT_ARG(start));
         if (!roster_has(roster, h->territory->owner, all->now))
                 return;
-        buffer_putf(b, "\nTo move %s, after the reload:", them);
+        buffer_putf(b, "\nTo move %s after the reload, run:", them);
         buffer_put_literal(&command, "closedloopctl assign --from-owner ");
         buffer_put_shell_word(&command, h->former);
         buffer_put_literal(&command, " --territory ");
@@ -386,11 +386,11 @@ static int retention_compare(Session *session, const Config *next, Text source, 
                 if (cases == 0 && !config_source(next, source))
                         continue;
                 Buffer *b = detail_add(change, "retention", arena);
-                buffer_putf(b, TEXT_F ": permanently erases %s from before %s: at once in ", TEXT_ARG(source),
+                buffer_putf(b, TEXT_F ": permanently erases %s from before %s, immediately in ", TEXT_ARG(source),
                             erasure == ERASURE_PERSON ? "customer identities" : "comments, notes and dead letters",
                             tally_day_text(arena, zone_day(next->zone, new)).data);
                 buffer_put_count(b, cases, "case");
-                buffer_put_literal(b, ", and in others when their work ends");
+                buffer_put_literal(b, ", and in other cases once their work is finished");
         }
         return 0;
 }

@@ -182,7 +182,7 @@ int in_force_write(Store *store, const Config *config)
         Buffer policies = buffer_in(arena);
         if (path.len == 0) /* in memory */
                 return 0;
-        buffer_put_literal(&policies, "# The policies that cases follow, each version as it was kept.\n");
+        buffer_put_literal(&policies, "# The policies that cases follow, with every stored version.\n");
         Policy *kept;
         int count = store_policies(store, arena, &kept), r = MIN_OF(count, 0);
         for (int i = 0; i < count; i++)

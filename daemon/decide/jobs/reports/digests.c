@@ -105,7 +105,7 @@ int digest_dispatch(Txn *tx, Delivery *row)
         Digest digest;
         if (!digest_reader(&session_config(tx->session)->digest, row->recipient) ||
             !config_channel(tx->config, row->channel)->driver->takes_digests)
-                return outbox_drop(tx, row, TEXT("not sent: they get no digest this way any more"));
+                return outbox_drop(tx, row, TEXT("not sent: the recipient no longer gets the digest on this channel"));
         int r = store_digest_load(tx->store, delivery_digest_number(row), tx->arena, &digest);
         if (r < 0)
                 return r;

@@ -92,7 +92,8 @@ static Text answers_words(Arena *arena, TallyKind kind, const Rhythm *r)
                             kind == TALLY_RULE ? "fired" : "had responses", (long long)r->heard_days,
                             (long long)r->days, RHYTHM_ODDS, kind == TALLY_RULE ? ", and has lasted at least two weeks" : "");
         else
-                buffer_putf(&b, "The threshold is %lld days, as there is not enough data to know the usual gaps.", (long long)r->limit);
+                buffer_putf(&b, "The threshold is %lld days, because there is too little data to know the usual "
+                                "gaps.", (long long)r->limit);
         return buffer_text(&b);
 }
 

@@ -196,11 +196,12 @@ Text sync_restore_advice(const Config *config, Arena *arena)
                 return TEXT("");
         Buffer b = buffer_in(arena);
         for (size_t i = 0; i < config->sync_channel_count; i++)
-                buffer_putf(&b, "%s\"" TEXT_F "\"", i > 0 ? ", " : ". The systems behind the channels with sync (",
+                buffer_putf(&b, "%s\"" TEXT_F "\"", i > 0 ? ", " : ". The systems connected by sync channels (",
                             TEXT_ARG(config->sync_channels[i]->name));
         buffer_put_literal(&b,
-                           ") keep the records of cases that the restore has lost, and no erasure reaches those. Once "
-                           "Kafka has been read again, delete there each newer record that has no case here");
+                           ") still have records of the cases lost in the restore, and erasure does not reach them. "
+                           "Once Kafka has been read again, delete any newer records in those systems that have no "
+                           "case here");
         return buffer_text(&b);
 }
 
@@ -243,7 +244,7 @@ int sync_dispatch(Txn *tx, Delivery *row)
         if (!channel_has_sync(tx, row->channel))
                 return sync_delivery_abandon(tx, row);
         if (row->message != MESSAGE_SYNC)
-                return outbox_drop(tx, row, TEXT("not sent: the channel gets each change through sync"));
+                return outbox_drop(tx, row, TEXT("not sent: the channel receives each change through sync"));
 
         /* A process that was killed may have left a request with the receiver, which must not arrive after a newer one. */
         const Span timeout = channels_timeout(tx->channels, channel);
@@ -268,8 +269,8 @@ int sync_dispatch(Txn *tx, Delivery *row)
         r = sync_response_fill_fields(tx, channel, &s, &missing);
         if (r >= 0 && missing.data)
                 r = outbox_drop(tx, row,
-                                arena_join(tx->arena, TEXT("not sent: no response of the case has the field \""),
-                                           missing, TEXT("\", which url needs")));
+                                arena_join(tx->arena, TEXT("not sent: none of the case's responses has the field \""),
+                                           missing, TEXT("\", which the channel's url needs")));
         else if (r >= 0)
                 outbox_send(tx, &s, &s.c, row);
         subject_done(&s);

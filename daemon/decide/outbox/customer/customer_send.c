@@ -216,14 +216,14 @@ static WallTime send_time_decide(const Outgoing *o)
         const Silence *silence = customer_silence(tx, &o->s->c);
         const WallTime hour = wall_add(tx->now, SPAN_HOUR);
         if (silence) {
-                o->row->detail = TEXT("waits: the customer is silenced");
+                o->row->detail = TEXT("waiting: the customer is silenced");
                 return wall_earlier(silence->until, hour);
         }
         const bool is_held =
                 o->row->message == MESSAGE_CUSTOMER_RESOLVED && o->state == ADDRESS_AT_LIMIT && !o->is_logged;
         for (int i = 0; is_held && i < o->history.event_count; i++)
                 if (o->history.events[i].event.kind == EVENT_MESSAGE) {
-                        o->row->detail = TEXT("waits: the limit of messages to this address is reached");
+                        o->row->detail = TEXT("waiting: the message limit for this address has been reached");
                         return hour;
                 }
         return wall_later(related_deliveries_wait_end(o), late_sms_night_delay_end(o));
@@ -336,7 +336,7 @@ static int hourly_limit_apply(Txn *tx, Delivery *row)
                             "customer_messages.per_hour (%lld). Further messages are queued, and are dropped after "
                             "a day. Check whether the responses are genuine.",
                             (long long)limit));
-        row->detail = TEXT("waits: the hourly limit of messages to customers is reached");
+        row->detail = TEXT("waiting: the hourly limit of messages to customers has been reached");
         if (r < 0)
                 return r;
         r = outbox_postpone(tx, row, wall_add(tx->now, span_times(SPAN_MINUTE, 15)));
@@ -422,7 +422,7 @@ int customer_message_dispatch(Txn *tx, Delivery *row)
         if (wall_since(tx->now, row->due_at).us > patience.us)
                 return message_drop(tx, row, PHRASE("it could not be sent in time"));
         if (!plan->url.data) {
-                row->detail = TEXT("waits: the customer's page is served only after a restart");
+                row->detail = TEXT("waiting: a restart is needed to serve the customer's page");
                 return outbox_postpone(tx, row, wall_add(tx->now, span_times(SPAN_SECOND, RESTART_POLL_SECONDS)));
         }
 

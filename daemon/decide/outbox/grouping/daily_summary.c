@@ -195,7 +195,7 @@ static int entry_add_to_draft_or_drop(Txn *tx, SummaryDraft *draft, Subject *s, 
         if (delivery_is_computed_line(row) && !line.is_overdue)
                 return outbox_drop(tx, row, TEXT("the due time has changed"));
         if (line_repeats_escalation(draft, row))
-                return outbox_drop(tx, row, TEXT("an escalation has just reported it"));
+                return outbox_drop(tx, row, TEXT("an escalation has just reported the same"));
         if ((section == SUMMARY_REVIEWS ||
              (section == SUMMARY_OUTCOMES && !person_is_team_only(tx->config, txn_recipient(tx, row)))) &&
             config_channel(tx->config, draft->list->channel)->is_team)
@@ -295,7 +295,7 @@ static int lines_merge(Txn *tx, SummaryDraft *draft, Delivery *merged, SummaryCo
                            (entry->message != first->message || entry->occurrence != first->occurrence)) {
                         counts->has_merged_work = true;
                 } else if (entry->row > 0) {
-                        r = outbox_drop(tx, entry, TEXT("another line of the summary says the same"));
+                        r = outbox_drop(tx, entry, TEXT("it duplicates another line of the summary"));
                 }
         }
         qsort(merged, (size_t)counts->lines, sizeof(Delivery), lines_compare_for_display);
@@ -354,7 +354,7 @@ int daily_summary_collect(Txn *tx, const Delivery *list, Delivery **ret_lines, S
         for (size_t i = 0; i < draft.count && !draft.is_needed; i++) {
                 if (draft.lines[i].is_correction)
                         continue;
-                r = outbox_drop(tx, &draft.lines[i].entry, TEXT("not worth a daily summary by itself"));
+                r = outbox_drop(tx, &draft.lines[i].entry, TEXT("not enough for a daily summary on its own"));
                 if (r < 0)
                         return r;
         }

@@ -165,7 +165,7 @@ static int entry_add(Txn *tx, Subject *s, const Case *c, Delivery *row)
         for (int i = 0; i < count && r >= 0; i++)
                 if (others[i].list == row->list &&
                     (is_commitment ? others[i].message == row->message && others[i].occurrence == row->occurrence : delivery_is_of_step(&others[i])))
-                        r = outbox_drop(tx, &others[i], TEXT("a later message has replaced it on the list"));
+                        r = outbox_drop(tx, &others[i], TEXT("replaced on the list by a later notification"));
         row->next_at = WALL_NONE;
         row->rank = list_rank(c, s->response);
         return r < 0 ? r : store_delivery_save(tx->store, row);
@@ -266,7 +266,7 @@ int outbox_entries_update(Txn *tx, Subject *s, const CaseEvent *event, const Cas
         for (int i = 0; i < count && r >= 0; i++) {
                 rows[i].rank = list_rank(now, s->response);
                 r = is_at_it && rows[i].message == MESSAGE_REMINDER
-                            ? outbox_drop(tx, &rows[i], TEXT("somebody has tried or planned the call meanwhile"))
+                            ? outbox_drop(tx, &rows[i], TEXT("somebody has since attempted or planned the call"))
                             : store_delivery_save(tx->store, &rows[i]);
         }
         return r;

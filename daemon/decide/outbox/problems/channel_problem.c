@@ -9,7 +9,7 @@
 #include "store/outbox.h"
 
 #define NOTIFY_EVERY SPAN_HOUR /* the least time between notices of an intermittent failure */
-#define RESEND_NOTICE ". Notifications to staff that have failed meanwhile, and are still needed, are sent again"
+#define RESEND_NOTICE ". Failed notifications to staff that are still needed are being resent"
 
 enum {
         LEVEL_WIDENED = 1 /* The level of a problem that has replaced those of single recipients. */
@@ -128,7 +128,7 @@ static int problems_widen_to_channel(Txn *tx, const ProblemRow *rows, int count,
         ProblemRow wide = *key;
         wide.item = TEXT("");
         wide.level = LEVEL_WIDENED;
-        wide.detail = arena_join(tx->arena, TEXT("several recipients are affected, and no message gets through; "),
+        wide.detail = arena_join(tx->arena, TEXT("several recipients are affected, and nothing is being delivered; "),
                                  key->detail);
         for (int i = 0; i < count; i++) {
                 if (!is_sign_of_outage(tx, &rows[i], key))
@@ -148,9 +148,9 @@ int channel_problem_begin(Txn *tx, ProblemRow key, bool has_lasted)
         if (problem_subject_is_removed(tx->config, &key, tx->now))
                 return 0;
         if (host.data)
-                key = problem_row(NOTICE_DELIVERY_FAILED, "host", host,
-                                  arena_join(tx->arena, key.detail, TEXT(". It is all of "), host,
-                                             TEXT(": its other channels wait, too")));
+                key = problem_row(
+                        NOTICE_DELIVERY_FAILED, "host", host,
+                        arena_join(tx->arena, key.detail, TEXT(". All channels on "), host, TEXT(" are affected")));
         const int count = store_problems(tx->store, tx->arena, &rows);
         if (count < 0)
                 return count;
@@ -175,8 +175,7 @@ int unreachable_person_problem_begin(Txn *tx, const Delivery *row)
         const bool is_digest = row->message == MESSAGE_DIGEST;
         const ProblemRow key = problem_row(
                 is_digest ? NOTICE_DIGEST_UNDELIVERABLE : NOTICE_PERSON_UNREACHABLE, "person", row->recipient,
-                is_digest ? TEXT("they cannot get their digest: none of their email channels works")
-                          : TEXT("they cannot be notified of a case: none of their channels works"));
+                is_digest ? TEXT("none of their email channels works") : TEXT("none of their channels works"));
         const int r = problem_subject_is_removed(tx->config, &key, tx->now) ? 0 : delivery_problem_begin(tx, &key);
         return r < 0 || !is_digest ? r : hints_send_weekly_summary(tx);
 }
@@ -244,7 +243,9 @@ static int recovery_report(Txn *tx, const Channel *channel, const ProblemRow *ro
 {
         Delivery *failed;
         if (text_is(row->kind, "channel") && !text_equal(row->subject, channel->name))
-                return problem_close(tx, row, "the server accepts messages to staff, and none to a customer is due");
+                return problem_close(tx, row,
+                                     "the server accepts notifications to staff, but no message to a "
+                                     "customer has been sent since");
         if (channel == tx->config->customers.channel &&
             problem_type_named(row->name)->notice == NOTICE_DELIVERY_REFUSED)
                 return problem_close(tx, row,
@@ -254,8 +255,8 @@ static int recovery_report(Txn *tx, const Channel *channel, const ProblemRow *ro
         if (r <= 0)
                 return r < 0 ? r : problem_end(tx, row);
         return problem_close(tx, row,
-                             "the channel accepts other cases, but those in closedloopctl deliveries --failed "
-                             "are still not sent");
+                             "the channel accepts other cases, but those listed by closedloopctl deliveries "
+                             "--failed have still not been sent");
 }
 
 /* Returns a sentence that lists the open problems if the recovery may concern an operator's address; otherwise "".
@@ -278,7 +279,7 @@ static Text missed_problems_text(const Txn *tx, const ProblemRow *over, const Pr
         }
         return b.len == 0 ? TEXT("")
                           : arena_join(tx->arena,
-                                       TEXT(". Messages to operators may have been lost meanwhile. Still open: "),
+                                       TEXT(". Some notifications to operators may have been lost. Open problems: "),
                                        buffer_text(&b), TEXT("; see closedloopctl status"));
 }
 
@@ -304,12 +305,12 @@ int channel_problems_end(Txn *tx, const Channel *channel, const Delivery *accept
                 ProblemRow *row = &rows[i];
                 if (!wall_is_set(row->ended_at))
                         continue;
-                row->detail =
-                        text_is(row->kind, "person") ? TEXT("a message has reached them")
-                        : row->item.len > 0 && text_equal(row->subject, channel->name)
-                                ? arena_join(tx->arena, TEXT("it works again for \""), accepted->recipient, TEXT("\""))
-                                : arena_join(tx->arena, row->subject, TEXT(" works again after "),
-                                             outage_duration_text(tx->arena, wall_since(tx->now, row->since)));
+                row->detail = text_is(row->kind, "person") ? TEXT("a notification has reached them")
+                              : row->item.len > 0 && text_equal(row->subject, channel->name)
+                                      ? arena_join(tx->arena, TEXT("the channel works again for \""),
+                                                   accepted->recipient, TEXT("\""))
+                                      : arena_join(tx->arena, row->subject, TEXT(" works again after "),
+                                                   outage_duration_text(tx->arena, wall_since(tx->now, row->since)));
                 row->detail = arena_join(tx->arena, row->detail, missed_problems_text(tx, row, rows, count));
                 r = resend_wake(tx);
                 if (r > 0)

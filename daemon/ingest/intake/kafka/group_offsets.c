@@ -12,7 +12,8 @@ static void commit_done(rd_kafka_t *client UNUSED, rd_kafka_resp_err_t error,
                         rd_kafka_topic_partition_list_t *offsets UNUSED, void *opaque UNUSED)
 {
         if (error)
-                notice_debug("could not commit offsets for display: %s", rd_kafka_err2str(error));
+                notice_debug("could not commit the consumer group's offsets, which are used only for monitoring: %s",
+                             rd_kafka_err2str(error));
 }
 
 static rd_kafka_t *commit_client_get_or_create(Intake *intake)

@@ -21,20 +21,22 @@ static const Span start_grace = { 10 * INT64_C(1000000) };
 const KafkaHealthRow KAFKA_HEALTHS[KAFKA_HEALTH_MAX] = {
         [KAFKA_OK] = { "ok", NOTICE_KAFKA_AGAIN, "Kafka" },
         [KAFKA_CONNECTING] = { "connecting", NOTICE_MAX, "Kafka" },
-        [KAFKA_UNREACHABLE] = { "unreachable", NOTICE_KAFKA_UNREACHABLE, "Kafka, or the network" },
-        [KAFKA_DNS] = { "dns", NOTICE_KAFKA_DNS, "DNS, or kafka.brokers" },
-        [KAFKA_TLS] = { "tls", NOTICE_KAFKA_TLS, "certificates, or kafka.properties" },
-        [KAFKA_AUTH] = { "auth", NOTICE_KAFKA_AUTH, "kafka.properties, or Kafka's users" },
+        [KAFKA_UNREACHABLE] = { "unreachable", NOTICE_KAFKA_UNREACHABLE, "Kafka or the network" },
+        [KAFKA_DNS] = { "dns", NOTICE_KAFKA_DNS, "DNS or kafka.brokers" },
+        [KAFKA_TLS] = { "tls", NOTICE_KAFKA_TLS, "the certificates or kafka.properties" },
+        [KAFKA_AUTH] = { "auth", NOTICE_KAFKA_AUTH, "kafka.properties or Kafka's user accounts" },
         [KAFKA_ACL] = { "acl", NOTICE_KAFKA_ACL, "Kafka's permissions" },
-        [KAFKA_NO_TOPIC] = { "no-topic", NOTICE_KAFKA_NO_TOPIC, "Kafka's topics, or sources.d" },
+        [KAFKA_NO_TOPIC] = { "no-topic", NOTICE_KAFKA_NO_TOPIC, "Kafka's topics or sources.d" },
         [KAFKA_OFFSET_GONE] = { "offset-gone", NOTICE_KAFKA_OFFSET_GONE, "Kafka" },
         [KAFKA_TOPIC_REPLACED] = { "topic-replaced", NOTICE_KAFKA_TOPIC_REPLACED, "Kafka" },
         [KAFKA_OTHER_CLUSTER] = { "other-cluster", NOTICE_KAFKA_OTHER_CLUSTER, "Kafka" },
-        [KAFKA_STUCK] = { "stuck", NOTICE_KAFKA_STUCK, "the Kafka client, or something between it and the broker" },
+        [KAFKA_STUCK] = { "stuck", NOTICE_KAFKA_STUCK, "the Kafka client or its connection to the broker" },
         [KAFKA_UNREADABLE] = { "unreadable", NOTICE_KAFKA_UNREADABLE, "Kafka" },
-        [KAFKA_NO_GROUP] = { "no-group", NOTICE_KAFKA_NO_GROUP, "Kafka's group coordinator, or its permissions" },
-        [KAFKA_NOT_STARTED] = { "not-started", NOTICE_KAFKA_NOT_STARTED, "Kafka, or the network" },
-        [KAFKA_REGISTRY] = { "schema-registry", NOTICE_SCHEMA_REGISTRY, "the registry, or kafka.schema_registry" },
+        [KAFKA_NO_GROUP] = { "no-group", NOTICE_KAFKA_NO_GROUP, "Kafka's group coordinator or the group's "
+                                                                "permissions" },
+        [KAFKA_NOT_STARTED] = { "not-started", NOTICE_KAFKA_NOT_STARTED, "Kafka or the network" },
+        [KAFKA_REGISTRY] = { "schema-registry", NOTICE_SCHEMA_REGISTRY, "the Schema Registry or "
+                                                                        "kafka.schema_registry" },
         [KAFKA_TRANSACTION] = { "open-transaction", NOTICE_KAFKA_TRANSACTION, "a producer" },
 };
 _Static_assert(COUNT_OF(KAFKA_HEALTHS) == KAFKA_TRANSACTION + 1, "nothing is said of a state of Kafka");
@@ -150,7 +152,7 @@ const char *health_hint(KafkaHealth cause, const char *text)
                 return "; the password may still be correct, as Kafka 3.8.0 and 4.x refuse SCRAM from this "
                        "machine's librdkafka, which is older than 2.6.1";
         if (cause == KAFKA_AUTH && (strstr(text, "invalid_token") || strstr(text, "insufficient_scope")))
-                return "; the broker rejects the token of kafka.oauth: check its scope, audience and issuer";
+                return "; the broker rejected the OAuth token. Check its scope, audience and issuer";
         return cause == words_find(text)->health ? words_find(text)->hint : "";
 }
 
@@ -221,7 +223,7 @@ static KafkaHealth partition_progress(const Intake *intake, const Partition *p, 
         const Span allowed = intake->config->kafka.blocked_after;
         if (p->state <= PARTITION_ASKED && p->unstarted_since.us != 0 &&
             mono_since(now, p->unstarted_since).us > start_grace.us) {
-                snprintf(why, TROUBLE_BYTES, "no reply to the lookup of its start offset");
+                snprintf(why, TROUBLE_BYTES, "no reply to the start offset request");
                 return KAFKA_NOT_STARTED;
         }
         /* While records before the transaction are left to read, the client's view of the log may be old. */
@@ -308,7 +310,7 @@ static void connection_look(const Intake *intake, Finding *f)
                             has_cause ? intake->cause
                             : is_late ? KAFKA_UNREACHABLE
                                       : KAFKA_CONNECTING,
-                            CONNECTION_RANK, has_cause ? intake->cause_text : "no broker has answered yet");
+                            CONNECTION_RANK, has_cause ? intake->cause_text : "no broker has responded yet");
         else if (intake->is_down)
                 finding_add(f, has_cause ? intake->cause : KAFKA_UNREACHABLE, CONNECTION_RANK,
                             has_cause ? intake->cause_text : "none of the partition leaders can be reached");

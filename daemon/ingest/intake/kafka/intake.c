@@ -329,7 +329,7 @@ static void tls_files_follow(Intake *intake, bool is_reload)
         if (!login_tls_files_changed(&intake->tls_watch, &kafka, is_reload))
                 return;
         intake->wants_renewal = true;
-        intake_resign(intake, "its TLS certificates have changed");
+        intake_resign(intake, "the TLS certificates have changed");
         if (intake->group_offsets.client)
                 (void)client_destroy(steal(intake->group_offsets.client), 0);
 }
@@ -450,7 +450,7 @@ int intake_new(sd_event *event, JobThread *worker, const Config *config, const I
                 .ops = ops,
                 .userdata = userdata,
                 .health = KAFKA_CONNECTING,
-                .health_text = "no broker has answered yet",
+                .health_text = "no broker has responded yet",
         };
         must(pthread_mutex_init(&intake->in_use, NULL) == 0);
         intake->producer = producer_new(event, &config->kafka, &intake->config, record_written, intake);

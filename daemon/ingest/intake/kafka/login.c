@@ -44,7 +44,7 @@ static void token_set(rd_kafka_t *client, KafkaLogin *login, const OAuthToken *t
                                            2 * kafka->oauth_extension_count, error, sizeof(error)))
                 /* A fixed text is reported, because librdkafka's error may quote the token. */
                 (void)rd_kafka_oauthbearer_set_token_failure(
-                        client, "the token or kafka.oauth_extensions is not valid in SASL");
+                        client, "the token or kafka.oauth_extensions is not valid for SASL");
 }
 
 static void on_token_refresh(rd_kafka_t *client, const char *settings UNUSED, void *opaque)

@@ -121,7 +121,7 @@ static void partitions_find(LookBack *b)
         rd_kafka_resp_err_t error = rd_kafka_metadata(b->client, 0, topic, &metadata, PATIENCE_MS);
         rd_kafka_topic_destroy(topic);
         if (error) {
-                back_fail(b, -ETIMEDOUT, "no broker answers");
+                back_fail(b, -ETIMEDOUT, "no broker is responding");
                 return;
         }
         const int count = metadata->topic_cnt == 1 ? metadata->topics->partition_cnt : 0;
@@ -216,8 +216,8 @@ static void portion_fetch(void *userdata)
         }
         if (b->waited_ms >= PATIENCE_MS + throttled_ms)
                 back_fail(b, -ETIMEDOUT,
-                          throttled_ms > 0 ? "the broker throttles this client; raise its consumer_byte_rate quota"
-                                           : "no broker answers");
+                          throttled_ms > 0 ? "the broker is throttling this client; raise its consumer_byte_rate quota"
+                                           : "no broker is responding");
 }
 
 /* ---- the loop --------------------------------------------------------------------------------------------------- */

@@ -12,7 +12,7 @@
 static const Span yield_patience = { 2 * INT64_C(1000000) }; /* all others wait meanwhile */
 static const Span store_patience = { 2 * INT64_C(1000000) }; /* a connection that is made anew is worth no rebalance */
 
-static const char APART[] = "a partition leader is unreachable; other instances take over for a while";
+static const char APART[] = "a partition leader is unreachable, so other instances take over temporarily";
 
 /* In sessions. No rebalance takes longer than one, which is how long a dead member is waited for. */
 enum {
@@ -210,10 +210,10 @@ static const char *hindrance_of(const Intake *intake)
 {
         const Membership *m = &intake->member;
         if (has_lasted(intake, m->could_store_at, store_patience))
-                return "it cannot write to the database";
+                return "this instance cannot write to the database";
         if (m->state == MEMBER_JOINING && intake_share(intake).all > 0 &&
             has_lasted(intake, m->since, span_times(m->session, JOIN_IS_HOPELESS)))
-                return "the group does not answer"; /* the client may be waiting for a broker that is gone */
+                return "the group coordinator is not responding"; /* the client may be waiting for a broker that is gone */
         return NULL;
 }
 
@@ -278,7 +278,7 @@ KafkaHealth member_health(const Intake *intake, const char **ret_why)
         const Membership *m = &intake->member;
         *ret_why = m->refusal[0]    ? m->refusal
                    : m->stands_back ? APART
-                                    : "it has not said yet which partitions this instance reads";
+                                    : "the group has not assigned partitions to this instance yet";
         if (m->state == MEMBER_ALONE || m->state == MEMBER_SHARING)
                 return KAFKA_OK;
         if (m->refusal[0] || m->stands_back || has_lasted(intake, m->waits_since, span_times(m->session, JOIN_IS_LATE)))

@@ -105,7 +105,7 @@ static void partition_replaced(Intake *intake, Partition *p, const char *what)
 {
         partition_leave(intake, p, PARTITION_STOPPED);
         p->trouble = KAFKA_TOPIC_REPLACED;
-        snprintf(p->why, sizeof p->why, "%s at offset %" PRId64 ", where a record was that has been read", what,
+        snprintf(p->why, sizeof p->why, "%s at offset %" PRId64 ", which held a record that was already consumed", what,
                  p->check.offset);
         p->last = p->check;
         p->check.offset = -1;
@@ -133,7 +133,7 @@ void partition_check(Intake *intake, Partition *p, int64_t offset, uint64_t hash
         if (offset < anchor.offset)
                 return;
         if (offset == anchor.offset && hash != anchor.hash) {
-                partition_replaced(intake, p, "there is another record");
+                partition_replaced(intake, p, "there is a different record");
                 return;
         }
         if (offset > anchor.offset)
@@ -153,7 +153,7 @@ static void partition_check_end(Intake *intake, Partition *p)
             high < 0 || high > p->check.offset)
                 p->checked_at = intake_now(intake);
         else if (mono_before(mono_add(p->checked_at, end_grace), intake_now(intake)))
-                partition_replaced(intake, p, "there is no record any more");
+                partition_replaced(intake, p, "there is no longer a record");
 }
 
 /* The anchor alone may be gone: then it is the next record's turn. */

@@ -59,9 +59,9 @@ const char *topic_error_words(int error)
         case -ENOENT:
                 return "there is no such topic";
         case -EACCES:
-                return "not allowed to write to it";
+                return "no permission to write to the topic";
         case -ETIMEDOUT:
-                return "no broker has taken them in time";
+                return "no broker acknowledged the records in time";
         default:
                 return strerror(-error);
         }

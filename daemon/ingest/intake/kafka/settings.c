@@ -104,7 +104,8 @@ static bool property_put(rd_kafka_conf_t *conf, Arena *arena, Text property, cha
         for (size_t i = 0; i < COUNT_OF(fixed); i++)
                 if (fixed[i].of != PRODUCER && strcmp(name_string, fixed[i].name) == 0 &&
                     strcmp(value_string, fixed[i].value) != 0) {
-                        snprintf(reterr, ERROR_TEXT_BYTES, "property \"%s\" is always \"%s\" here", name_string,
+                        snprintf(reterr, ERROR_TEXT_BYTES, "property \"%s\" is fixed at \"%s\" and cannot be "
+                                                           "changed", name_string,
                                  fixed[i].value);
                         return false;
                 }
@@ -249,7 +250,7 @@ static bool client_is_possible(const KafkaConfig *kafka, rd_kafka_type_t type, c
 
 int intake_check(const KafkaConfig *kafka, Arena *arena, Text *reterr_message)
 {
-        char why[ERROR_TEXT_BYTES] = "librdkafka does not end";
+        char why[ERROR_TEXT_BYTES] = "librdkafka did not shut down";
         if (client_is_possible(kafka, RD_KAFKA_CONSUMER, why) && client_is_possible(kafka, RD_KAFKA_PRODUCER, why))
                 return 0;
         *reterr_message = arena_text(arena, text_from(why));

@@ -90,9 +90,9 @@ static void refusal_note(Pgsql *pg, const PGresult *result, const PgsqlRequest *
         int error = code_errno(code);
         bool may_quote = strncmp(code, "22", 2) == 0 || code[0] == 'P', is_named = error != -ENOTCONN && query->name;
         if (request->counts_rows && strcmp(code, "22P02") == 0)
-                fail(pg, -ESTALE, "a row has been changed by somebody else (at %s)",
+                fail(pg, -ESTALE, "a row was changed by another process (at %s)",
                      query->name ? query->name : "an unnamed statement");
-        fail(pg, error, "PostgreSQL says: %s (%s%s%s)", may_quote ? "a value is refused" : said, code,
+        fail(pg, error, "PostgreSQL error: %s (%s%s%s)", may_quote ? "a value was rejected" : said, code,
              is_named ? " at " : "", is_named ? query->name : "");
         (void)snprintf(pg->code, sizeof(pg->code), "%s", code);
         if (strcmp(code, "25006") == 0) /* read-only; a pooler in front of it still tells libpq that it is not */
@@ -113,7 +113,7 @@ Span pgsql_patience(const Db *db)
 /* It may be a statement that does take long: the next attempt has more time. */
 static void patience_end(Pgsql *pg)
 {
-        fail(pg, -ENOTCONN, "PostgreSQL has not answered for %lld seconds", (long long)pg->patience.us / 1000000);
+        fail(pg, -ENOTCONN, "PostgreSQL has not responded for %lld seconds", (long long)pg->patience.us / 1000000);
         pg->patience.us = MIN_OF(2 * pg->patience.us, PATIENCE_MOST_US);
         pgsql_disconnect(pg);
 }
@@ -247,7 +247,7 @@ static void connect_failed(Pgsql *pg)
                 buffer_put(&b, b.len > 0 ? TEXT("; ") : TEXT(""));
                 buffer_put(&b, text_starts(line, head) ? text_from_offset(line, head.len) : line);
         }
-        fail(pg, -ENOTCONN, "no connection to PostgreSQL: %s", buffer_text(&b).data);
+        fail(pg, -ENOTCONN, "could not connect to PostgreSQL: %s", buffer_text(&b).data);
 }
 
 /* The list of the connection string, begun further on with each attempt that has failed; NULL: as it is. libpq itself gives
@@ -340,7 +340,7 @@ static void connect_again(Db *db)
                 connect_failed(pg);
         else if (PQserverVersion(pg->connection) < 140000 ||
                  !text_is(text_from(PQparameterStatus(pg->connection, "server_encoding")), "UTF8"))
-                fail(pg, -ENOTSUP, "it has to be PostgreSQL 14 or newer, and a database with the encoding UTF8");
+                fail(pg, -ENOTSUP, "PostgreSQL 14 or newer and a database with UTF8 encoding are required");
         else
                 session_begin(db);
         notice_debug("PostgreSQL: connection attempt %lld to %s:%s as %s: %s", (long long)pg->connections,

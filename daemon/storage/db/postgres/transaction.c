@@ -50,9 +50,9 @@ static const char CUT_OFF[] =
         "FROM pg_stat_activity WHERE backend_xid = (SELECT xmax FROM turn) AND usename = current_user "
         "AND state_change < clock_timestamp() - $1 * interval '1 us'";
 
-static const char AWAITS_STANDBY[] = "commits wait for PostgreSQL's synchronous standby (start it, or change "
+static const char AWAITS_STANDBY[] = "commits are waiting for PostgreSQL's synchronous standby (start it, or change "
                                      "synchronous_standby_names)";
-static const char BEHIND[] = "the PostgreSQL server that answers queries lacks this instance's last commit";
+static const char BEHIND[] = "the PostgreSQL server that handles queries does not have this instance's last commit";
 
 void pgsql_turn_init(Pgsql *pg)
 {
@@ -69,7 +69,7 @@ static int look_take(Db *db, PGresult **ret_look, DbSnapshot *ret)
         if (r < 0)
                 return r;
         if (PQntuples(*ret_look) != 1)
-                return db_refuse(db, -ENOTSUP, "the row of the table \"turn\" is missing");
+                return db_refuse(db, -ENOTSUP, "the row in table \"turn\" is missing");
         if (!db->is_reader && pgsql_integer(*ret_look, 0, LOOK_IS_UNSAFE)) {
                 pgsql_disconnect(pg); /* what is set for a role counts from its next session on */
                 return db_refuse(db, -ENOTSUP,
@@ -95,8 +95,8 @@ static int ticket_check(Db *db, int64_t ticket)
         if (ticket < pg->ticket_committed) {
                 (void)db_refuse(
                         db, -EIO,
-                        "PostgreSQL has lost what it had committed: a standby that was not synchronous has taken over, "
-                        "or a backup was restored. A start reads again from Kafka what is missing");
+                        "PostgreSQL has lost committed data: an asynchronous standby has taken over, or a backup "
+                        "was restored. The missing responses are read from Kafka again at the next start");
                 db_leave(db, -EIO);
                 return -EIO;
         }
@@ -199,8 +199,8 @@ int pgsql_begin(Db *db)
                         return r;
         }
         return db_refuse(db, -ENOTCONN,
-                         "another session of PostgreSQL keeps the table \"turn\" locked; pg_stat_activity says what "
-                         "it waits for");
+                         "another PostgreSQL session holds a lock on table \"turn\"; pg_stat_activity shows what it "
+                         "is waiting for");
 }
 
 /* The answer to COMMIT did not come. */
@@ -212,12 +212,14 @@ static int doubt_resolve(Db *db, int64_t ticket)
                 (void)poll(NULL, 0, DOUBT_PAUSE_MS);
         pgsql_end(db);
         if (r >= 0)
-                return db_was_committed(db, ticket) ? 0 : db_refuse(db, -ENOTCONN, "PostgreSQL has not committed it");
+                return db_was_committed(db, ticket) ? 0 : db_refuse(db, -ENOTCONN, "PostgreSQL did not commit the "
+                                                                                   "transaction");
         db->doubt = ticket;
         return r == -EIO ? r
                          : db_refuse(db, -ENOTCONN, "%s: it is not known yet whether this was recorded",
                                      db->pgsql->awaits_standby ? AWAITS_STANDBY
-                                                               : "PostgreSQL went away while it committed");
+                                                               : "the connection to PostgreSQL was lost during the "
+                                                                 "commit");
 }
 
 static int written_commit(Db *db)

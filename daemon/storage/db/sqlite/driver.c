@@ -264,9 +264,8 @@ static int file_check_not_moved(Db *db)
         if (!has_moved)
                 return 0;
         return db_refuse(db, -ENXIO,
-                         "its file was removed, moved or replaced. Before anything else: "
-                         "closedloopctl backup FILE saves what is in it; then stop the service and "
-                         "restore that");
+                         "the database file was removed, moved or replaced. First save its contents with "
+                         "closedloopctl backup FILE, then stop the service and restore that backup");
 }
 
 static int begin(Db *db)

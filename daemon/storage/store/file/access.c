@@ -29,16 +29,16 @@ static const char *hint_of(int error)
         case -EACCES:
         case -EPERM:
         case -EROFS:
-                return "The file and its folder must be writable by the user that closedloopd runs as";
+                return "The file and its directory must be writable by the user that closedloopd runs as";
         case -ENOENT:
         case -ENOTDIR:
-                return "Create the folder first";
+                return "Create the directory first";
         case -EISDIR:
-                return "Name a file in that folder";
+                return "Specify a file in that directory";
         case -ENOSPC:
-                return "Make room on that disk";
+                return "Free some space on that disk";
         default:
-                return "Look at the disk and at the folder's permissions";
+                return "Check the disk and the directory's permissions";
         }
 }
 
@@ -51,8 +51,9 @@ int store_file_refuse(const Opening *o, int error, const char *why)
 int store_refuse_newer(const Opening *o, long long version)
 {
         *o->message = arena_textf(o->arena,
-                                  "cannot use the database \"%s\": its schema has version %lld, this closedloopd knows "
-                                  "versions up to %d. Install the newer closedloopd again, or restore a backup "
+                                  "cannot use the database \"%s\": its schema version is %lld, but this closedloopd "
+                                  "supports only versions up to %d. Reinstall the newer closedloopd, or restore a "
+                                  "backup "
                                   "made before the upgrade",
                                   o->path, version, schema_version);
         return -EPROTO;
@@ -101,15 +102,15 @@ static int folder_check(const Opening *o)
                         continue;
                 *o->message = arena_textf(
                         o->arena,
-                        "cannot use the database \"%s\": its folder is on a network file system (%s), where "
-                        "neither locks nor syncs can be relied on. Put it on a local disk (store.sqlite)",
+                        "cannot use the database \"%s\": its directory is on a network file system (%s), where "
+                        "locking and syncing are unreliable. Move it to a local disk (store.sqlite)",
                         o->path, NETWORKS[i].name);
                 return -ENOTSUP;
         }
         if (access(folder, W_OK | X_OK) == 0)
                 return 0;
         const char *why =
-                errno == EROFS ? "its folder is on a disk that can only be read" : "its folder may not be written to";
+                errno == EROFS ? "its directory is on a read-only file system" : "its directory is not writable";
         return store_file_refuse(o, -errno, why);
 }
 
@@ -120,12 +121,12 @@ static Text owner_advice(const Opening *o, uid_t user)
             access(folder_of(o->path, o->arena), W_OK) == 0)
                 return arena_textf(
                         o->arena,
-                        "If this user is meant, as in a pod whose user ID has changed, run as this user while "
-                        "the daemon is stopped: find \"%s\"* -type f ! -uid %u -exec sh -c 'install -m 600 "
+                        "If this is the right user, for example in a pod whose user ID has changed, stop the daemon "
+                        "and run this command as that user: find \"%s\"* -type f ! -uid %u -exec sh -c 'install -m 600 "
                         "\"$0\" \"$0.new\" && mv \"$0.new\" \"$0\"' {} \\;",
                         o->path, user);
         return arena_textf(o->arena,
-                           "Start it as its own user (systemctl start closedloopd), or give it the file: "
+                           "Start it as its own user (systemctl start closedloopd), or change the file's owner: "
                            "chown closedloop \"%s\"",
                            o->path);
 }
@@ -135,7 +136,7 @@ static int owner_check(const Opening *o, const struct stat *info, uid_t user)
         if (info->st_uid != user) {
                 *o->message = arena_textf(
                         o->arena,
-                        "cannot use the database \"%s\": it belongs to user %u, and closedloopd runs as user %u. %s",
+                        "cannot use the database \"%s\": it belongs to user %u, but closedloopd runs as user %u. %s",
                         o->path, info->st_uid, user, owner_advice(o, user).data);
                 return -EPERM;
         }
@@ -143,8 +144,8 @@ static int owner_check(const Opening *o, const struct stat *info, uid_t user)
                 return 0;
         *o->message =
                 arena_textf(o->arena,
-                            "cannot use the database \"%s\": others may %s it, and it holds customer data. chmod 600 "
-                            "\"%s\", and find out who has used it",
+                            "cannot use the database \"%s\": it holds customer data, but other users can %s it. Run "
+                            "chmod 600 \"%s\" and check who has accessed it",
                             o->path, info->st_mode & S_IWOTH ? "write to" : "read", o->path);
         return -EPERM;
 }
@@ -157,9 +158,9 @@ static int file_check(const Opening *o, uid_t user)
         if (!is_there && errno != ENOENT)
                 return store_file_refuse(o, -errno, strerror(errno));
         if (is_there && S_ISDIR(info.st_mode))
-                return store_file_refuse(o, -EISDIR, "it is a folder");
+                return store_file_refuse(o, -EISDIR, "it is a directory");
         if (is_there && !S_ISREG(info.st_mode))
-                return store_file_refuse(o, -EINVAL, "it is no plain file");
+                return store_file_refuse(o, -EINVAL, "it is not a regular file");
         int r = folder_check(o);
         if (r >= 0 && is_there)
                 r = owner_check(o, &info, user);
@@ -174,7 +175,7 @@ static int group_write_revoke(const Opening *o)
                 const char *file = arena_textf(o->arena, "%s%s", o->path, SUFFIXES[i]).data;
                 struct stat info;
                 if (stat(file, &info) == 0 && (info.st_mode & S_IWGRP) && chmod(file, 0600) < 0)
-                        return store_file_refuse(o, -errno, "its group may write to it, and chmod 600 failed");
+                        return store_file_refuse(o, -errno, "it is group-writable, and chmod 600 failed");
         }
         return 0;
 }
@@ -228,7 +229,7 @@ static int header_check(const Opening *o)
                 return 0;
         uint32_t id = n == HEADER_BYTES ? number_at(header, ID_AT) : 0;
         if (n < HEADER_BYTES || memcmp(header, MAGIC, sizeof(MAGIC)) != 0 || (id != 0 && id != STORE_APPLICATION_ID)) {
-                *o->message = arena_textf(o->arena, "\"%s\" is damaged, or not a closedloopd database", o->path);
+                *o->message = arena_textf(o->arena, "\"%s\" is corrupt or is not a closedloopd database", o->path);
                 return -EUCLEAN;
         }
         uint32_t version = number_at(header, VERSION_AT);

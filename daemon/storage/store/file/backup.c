@@ -40,7 +40,7 @@ static int copy_open(StoreCopy *copy)
         int fd = open(copy->part, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, 0600);
         if (fd < 0)
                 return db_refuse(copy->store->db, -errno, "%s: %s%s", copy->part, strerror(errno),
-                                 errno == EEXIST ? "; a backup that was interrupted has left it: remove it" : "");
+                                 errno == EEXIST ? "; remove this file, which was left by an interrupted backup" : "");
         copy->fd = fd;
         int code = sqlite3_open_v2(copy->part, &copy->to, SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX, NULL);
         if (code == SQLITE_OK)
@@ -61,7 +61,7 @@ static int copy_open(StoreCopy *copy)
 int store_copy_begin(Store *store, const char *file, StoreCopy **ret)
 {
         if (access(file, F_OK) == 0)
-                return db_refuse(store->db, -EEXIST, "%s is there already", file);
+                return db_refuse(store->db, -EEXIST, "%s already exists", file);
         CLEANUP(store_copy_freep) StoreCopy *copy = calloc(1, sizeof(*copy));
         must(copy);
         copy->store = store;
@@ -109,7 +109,7 @@ int store_copy_step(StoreCopy *copy, int *ret_percent)
         if (sqlite_wal_bytes(copy->store->db->sqlite->copied) > MAX_OF(copy->wal_bytes, (int64_t)LOG_BYTES_MAX))
                 return db_refuse(
                         copy->store->db, -EAGAIN,
-                        "%s: the write-ahead log exceeds 1 GiB and is growing. Make the backup in a quieter hour, "
+                        "%s: the write-ahead log exceeds 1 GiB and is growing. Make the backup at a quieter time "
                         "or on a faster disk",
                         copy->part);
         int code = sqlite3_backup_step(copy->backup, STEP_PAGES);

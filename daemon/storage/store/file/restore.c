@@ -38,7 +38,7 @@ static int damage_describe(int code, const char *file, const char *why, Arena *a
                 *ret_message = arena_textf(arena, "could not check \"%s\": %s", file, why);
                 return -ENOMEM;
         }
-        *ret_message = arena_textf(arena, "\"%s\" is damaged: %s", file, why);
+        *ret_message = arena_textf(arena, "\"%s\" is corrupt: %s", file, why);
         return (code & 0xff) == SQLITE_IOERR ? -EIO : (code & 0xff) == SQLITE_CANTOPEN ? -ENOENT : -EUCLEAN;
 }
 
@@ -64,8 +64,8 @@ static int copy_check(sqlite3 *db, const char *file, Arena *arena, Text *ret_mes
         }
         if (code == SQLITE_OK && text_integer(version, &number) && number > schema_version) {
                 *ret_message = arena_textf(arena,
-                                           "\"%s\" was made by a newer closedloopd: its schema has version %lld, "
-                                           "this one knows versions up to %d",
+                                           "\"%s\" was made by a newer closedloopd: its schema version is %lld, but "
+                                           "this release supports only versions up to %d",
                                            file, (long long)number, schema_version);
                 return -EPROTO;
         }
@@ -236,15 +236,17 @@ static bool journal_continues(const Restore *o, Text journal)
 static Text erasures_describe(const Restore *o, bool had_database, Text file_journal)
 {
         if (!o->unreadable && journal_continues(o, o->journal))
-                return TEXT("Erasures and unsubscriptions are carried over, and apply before anything is sent");
+                return TEXT("Erasures and unsubscriptions were carried over and will be applied before anything is "
+                            "sent");
         const Text why = !had_database   ? TEXT("there was no database")
                          : o->unreadable ? arena_textf(o->arena, "the previous database cannot be read (%s)", o->unreadable)
-                                         : TEXT("the previous database does not continue this backup");
+                                         : TEXT("the previous database is not a later state of this backup");
         if (journal_continues(o, file_journal))
                 return arena_textf(o->arena,
                                    "Because " TEXT_F ", erasures and unsubscriptions are taken from the journal in "
-                                   "\"%s.in-force\", before anything is sent. If that is a copy, repeat the later erasures "
-                                   "before you start the service: closedloopd --forget LIST",
+                                   "\"%s.in-force\" before anything is sent. If that journal is itself an older "
+                                   "copy, repeat the later erasures before you start the service, using closedloopd "
+                                   "--forget LIST",
                                    TEXT_ARG(why), o->path);
         return arena_textf(o->arena,
                            "WARNING: erasures and unsubscriptions since the backup could not be carried over, because " TEXT_F
@@ -265,7 +267,7 @@ static int fresh_take_place(const Restore *o)
         if ((rename(log, log_aside) < 0 && errno != ENOENT) || (rename(journal, journal_aside) < 0 && errno != ENOENT))
                 return restore_refuse(o, -errno, "keep the old database's log", strerror(errno));
         if (rename(o->fresh, o->path) < 0)
-                return restore_refuse(o, -errno, "put the backup in its place", strerror(errno));
+                return restore_refuse(o, -errno, "move the backup into place", strerror(errno));
         return store_folder_sync(o->path);
 }
 
@@ -283,7 +285,7 @@ int store_restore(const char *path, const char *backup, Text journal, WallTime n
         if (is_held(path))
                 return restore_refuse(
                         &o, -EBUSY, "restore",
-                        "the database is locked by a running closedloopd; systemctl stop closedloopd first");
+                        "the database is locked by a running closedloopd; run systemctl stop closedloopd first");
         int r = fresh_make(&o);
         if (r >= 0) {
                 r = copy_verify(o.fresh, backup, arena, ret_message);
@@ -304,8 +306,8 @@ int store_restore(const char *path, const char *backup, Text journal, WallTime n
         const Text kept = had_database ? arena_textf(arena, "; the previous database is kept as \"%s\"", o.aside) : TEXT("");
         *ret_message = arena_textf(arena,
                                    "restored the database \"%s\" from \"%s\"" TEXT_F ". "
-                                   "Responses since the backup will be read from Kafka again; cases that staff "
-                                   "have entered since then must be entered again.\n" TEXT_F,
+                                   "Responses since the backup will be read from Kafka again. Cases that staff have "
+                                   "opened manually since then must be entered again.\n" TEXT_F,
                                    path, backup, TEXT_ARG(kept), TEXT_ARG(erasures_describe(&o, had_database, journal)));
         return 0;
 }

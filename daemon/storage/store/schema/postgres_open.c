@@ -56,8 +56,8 @@ static int older_instances_check(const Opening *o)
         if (r < 0 || PQntuples(running) == 0)
                 return MIN_OF(r, 0);
         return db_refuse(o->store->db, -ENOTCONN,
-                         "instance \"%s\" still runs release %s, which cannot share it with this release. Stop all "
-                         "older instances; the upgrade then continues",
+                         "instance \"%s\" still runs release %s, which cannot share the database with this release. "
+                         "Stop all older instances, and the upgrade will continue",
                          PQgetvalue(running, 0, 0), PQgetvalue(running, 0, 1));
 }
 
@@ -104,7 +104,8 @@ static int schema_check(const Opening *o)
         if (r != 0 || pgsql_integer(is_there, 0, 1))
                 return r;
         return db_refuse(o->store->db, -EPERM,
-                         "its tables have to be made or upgraded, which this role may not do. Their owner does it: "
+                         "its tables must be created or upgraded, but this role lacks permission. Run this as their "
+                         "owner: "
                          "closedloopctl migrate-store --tables --postgresql \"... user=OWNER\"");
 }
 
@@ -119,7 +120,8 @@ static int schema_refresh(const Opening *o)
                 if (r >= 0 || !pgsql_make_way(o->store->db))
                         return r;
         }
-        return db_refuse(o->store->db, -ENOTCONN, "another session of PostgreSQL holds a lock that its upgrade needs");
+        return db_refuse(o->store->db, -ENOTCONN, "another PostgreSQL session holds a lock that the schema upgrade "
+                                                  "needs");
 }
 
 /* libpq would quote what it cannot read, which may be half of a password. */
@@ -127,7 +129,7 @@ static int conninfo_check(Store *store, const char *conninfo)
 {
         PQconninfoOption *options = PQconninfoParse(conninfo, NULL);
         if (!options)
-                return db_refuse(store->db, -ENOTSUP, "its connection string cannot be read");
+                return db_refuse(store->db, -ENOTSUP, "the connection string is invalid");
         PQconninfoFree(options);
         return 0;
 }

@@ -15,7 +15,7 @@ static int refuse_busy(const Opening *o)
 {
         *o->message = arena_textf(o->arena,
                                   "could not lock the database \"%s\": another process has it open. Stop the other "
-                                  "closedloopd, or give this one a database of its own",
+                                  "closedloopd, or give this one its own database",
                                   o->path);
         return -EBUSY;
 }
@@ -115,7 +115,7 @@ static int schema_check(const Opening *o, int64_t *ret_version)
         if (r < 0)
                 return r;
         if (id != STORE_APPLICATION_ID && (id != 0 || tables > 0 || version != 0))
-                return refuse_damaged(o, "it is a database of another program");
+                return refuse_damaged(o, "it belongs to another program");
         if (version > schema_version)
                 return store_refuse_newer(o, version);
         *ret_version = version;
