@@ -94,7 +94,7 @@ static void what_cannot_be_read_says_why(void **state UNUSED)
                 { "{\"case\":1,\"act\":\"claim\",\"why\":\"x\"}", "claim has no field \"why\"" },
                 { "{\"case\":1,\"act\":\"claim\"}", "by is required: give the person's ID from people.csv" },
                 { "{\"case\":1,\"act\":\"undo\",\"by\":\"administrator\"}", "by is required: give the person's ID from people.csv" },
-                { "{\"case\":1,\"act\":\"contact\",\"by\":\"ana\",\"result\":\"sang\"}", "result is one of spoke, " },
+                { "{\"case\":1,\"act\":\"contact\",\"by\":\"ana\",\"result\":\"sang\"}", "result must be one of spoke, " },
                 { "{\"case\":1,\"act\":\"commit\",\"by\":\"ana\",\"what\":\"x\"}", "due is required: give the due time" },
         };
         Act act;

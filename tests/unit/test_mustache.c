@@ -188,7 +188,7 @@ static void an_error_says_where_and_what(void **state)
                 { "{{{text}}}", 0, "do not escape values" },
                 { "b{{&text}}", 1, "do not escape values" },
                 { "{{> header}}", 0, "include" },
-                { "{{=<% %>=}}", 0, "braces" },
+                { "{{=<% %>=}}", 0, "delimiters cannot be changed" },
                 { "\xff{{text}}", 0, "UTF-8" },
         };
         for (size_t i = 0; i < COUNT_OF(refusals); i++)

@@ -36,7 +36,7 @@ static void a_sentence_names_people_and_nothing_else(void **state UNUSED)
                 { "closedloopctl queue 010403\n010403", "closedloopctl queue 010403\nAna Lima (010403)" },
                 { "case 12 has 3 attempts, from 3 to 12 Jan, 12:03; tries = 3 -> 12" },
                 { "customer 010403, territory \"010403\", --by 010403" },
-                { "Ana Lima (010403) is away; Ana Lima has the id 010403" },
+                { "Ana Lima (010403) is away; Ana Lima has the ID 010403" },
                 { "and links: 12, formerly 3; 3, formerly ana",
                   "and links: Ben Okoye (12), formerly 3; Cleo Marin (3), formerly ana" },
                 { "partition 3: 3 of 12 records" },

@@ -71,7 +71,7 @@ const char *download(Text url, const Proxy *proxy, size_t bytes_max, const atomi
         if (at_proxy.data)
                 return at_proxy.data;
         if (d.is_out_of_memory || (code == CURLE_OK && !memory_fits(d.len)))
-                return arena_textf(arena, "the file is too large for the memory limit of %lld MiB; raise the limit "
+                return arena_textf(arena, "the file is too large for the memory limit of %lld MiB; raise the limit, "
                                           "or publish a smaller file",
                                    (long long)(memory_limit() >> 20)).data;
         if (code != CURLE_OK)

@@ -310,7 +310,7 @@ def test_a_store_that_is_not_as_it_should_be_is_refused_with_what_to_do(env: Env
     assert daemon.stop() == 0
     daemon.store.chmod(0o644)
     code, said = refused(env, daemon)
-    assert code == 77 and "others may read it" in said and "chmod 600" in said, said
+    assert code == 77 and "other users can read it" in said and "chmod 600" in said, said
     daemon.store.chmod(0o600)
     os.chown(daemon.store, 1, -1)
     code, said = refused(env, daemon)
