@@ -2,10 +2,10 @@
  * saved. */
 #include <errno.h>
 
-#include "case/delivery_key.h"
 #include "cases/actions.h"
 #include "cases/mark.h"
 #include "config/taxonomy.h"
+#include "history_notices.h"
 #include "outbox/customer.h"
 #include "page_parts.h"
 #include "roster/person_label.h"
@@ -15,7 +15,7 @@
 #include "web/web.h"
 
 enum {
-        HISTORY_EVENTS = 50,       /* The number of recent events shown by default. */
+        HISTORY_EVENTS = 50,       /* The number of recent events shown by default, not counting timers. */
         HISTORY_EVENTS_MAX = 1000, /* The number shown with ?all. */
         COMMENT_CHARACTERS = 2000
 };
@@ -180,26 +180,6 @@ void page_saved_write(const CasePage *page)
                 json_members(w, J_WORD("warning", DECLINE_WARNING));
 }
 
-/* Writes a history entry for each escalation notification that the event caused. It uses the replayed outcome,
- * because a step that the event lists as due may still have been held back. */
-static void escalation_entries_write(const PageView *p, const CaseEvent *e, const CaseOutcome *outcome)
-{
-        if (e->kind != EVENT_DUE && e->kind != EVENT_FLAGGED)
-                return;
-        for (size_t i = 0; i < outcome->tell_count; i++) {
-                const Delivery *s = &outcome->tells[i];
-                const bool is_shown = delivery_is_of_step(s) || s->message == MESSAGE_JOINED ||
-                                      s->message == MESSAGE_UNRESOLVED || s->message == MESSAGE_UNANSWERED;
-                if (is_shown && !text_starts(s->recipient, TEXT("channel:")))
-                        json_object(&p->q->json, J_TEXT("at", page_time(p, e->at)), J_WORD("kind", "told"),
-                                    J_TEXT("who", page_name(p, s->recipient)),
-                                    J_BOOL("is_you", text_equal(s->recipient, p->reader->id)),
-                                    J_BOOL("is_asked",
-                                           wording_asks_to_act(&(Facts){ .message = s->message, .why = s->why })),
-                                    J_WORD("message", message_text(s->message)));
-        }
-}
-
 /* If the case has several responses, loads the comment of this event's response into e->note. The top of the page
  * shows only one response, so the history quotes each. */
 static int event_comment_load_if_several(const CasePage *page, CaseEvent *e)
@@ -224,12 +204,13 @@ static int event_comment_load_if_several(const CasePage *page, CaseEvent *e)
 
 /* Writes a conversation entry that has no case event, such as an automatic message or an unsubscription. Other
  * entries are skipped. */
-static void eventless_entry_write(const CasePage *page, const ConversationEntry *e)
+static void eventless_entry_write(const CasePage *page, const ConversationEntry *e, HistoryNotices *notices)
 {
         const PageView *p = page->p;
         JsonWriter *w = &p->q->json;
         if (e->event || (case_page_is_cut(page) && (e->sequence == 0 || e->sequence >= page->history_end)))
                 return;
+        history_notices_flush(p, notices);
         json_open(w, '{');
         json_members(w, J_TEXT("at", page_time(p, e->at)), J_WORD("kind", conversation_kind_text(e->kind)),
                      J_TEXT("note", page->has_words ? e->text : TEXT_NONE));
@@ -240,7 +221,7 @@ static void eventless_entry_write(const CasePage *page, const ConversationEntry 
         json_close(w, '}');
 }
 
-static int history_entry_write(const CasePage *page, const EventRow *row)
+static int history_entry_write(const CasePage *page, const EventRow *row, HistoryNotices *notices)
 {
         const PageView *p = page->p;
         const int32_t end = page->history_end;
@@ -250,6 +231,7 @@ static int history_entry_write(const CasePage *page, const EventRow *row)
         const int r = event_comment_load_if_several(page, &quoted);
         if (r < 0 || quoted.kind == EVENT_DUE)
                 return r;
+        history_notices_flush(p, notices);
         const bool shows_note = page->has_words && (is_own || row->sequence < end);
         const bool shows_commitment = quoted.keeps < end && quoted.kind != EVENT_UNDELIVERED;
         event_object_open(p, &quoted, shows_note, shows_commitment ? page_event(page, quoted.keeps)->note : TEXT_NONE);
@@ -260,15 +242,26 @@ static int history_entry_write(const CasePage *page, const EventRow *row)
         return 0;
 }
 
+/* Returns how many of the newest events to show. Timer events are not counted towards the limit, or the reminders of
+ * a long overdue case would displace everything that people did. */
+static int shown_event_count(const CasePage *page, int limit)
+{
+        int shown = 0;
+        for (int counted = 0; shown < page->count && counted < limit; shown++)
+                counted += page->newest[shown].event.kind != EVENT_DUE;
+        return shown;
+}
+
 int page_history_write(const CasePage *page)
 {
         const PageView *p = page->p;
         const Conversation *all = &page->conversation;
         const bool shows_all = web_parameter(p->q->arena, p->query, "all").data != NULL;
-        const int shown = shows_all ? HISTORY_EVENTS_MAX : HISTORY_EVENTS;
+        const int shown = shown_event_count(page, shows_all ? HISTORY_EVENTS_MAX : HISTORY_EVENTS);
         json_members(&p->q->json, J_BOOL("is_shortened", page->count > shown), J_BOOL("shows_all", shows_all),
                      J_BOOL("has_conversation", page->has_messages || all->count > 0));
         Case replayed = { .number = page->c->number };
+        HistoryNotices notices = { 0 };
         size_t next = 0;
         json_field_open(&p->q->json, "story", '[');
         for (int i = page->count - 1; i >= 0; i--) {
@@ -277,17 +270,18 @@ int page_history_write(const CasePage *page)
                 case_step(&replayed, &row->event, p->q->arena, &outcome);
                 replayed = outcome.next;
                 for (; next < all->count && wall_before(all->entries[next].at, row->event.at); next++)
-                        if (i + 1 < shown)
-                                eventless_entry_write(page, &all->entries[next]);
+                        if (i + 1 < shown || shown == page->count)
+                                eventless_entry_write(page, &all->entries[next], &notices);
                 if (i >= shown || (row->sequence > page->history_end && !text_equal(row->event.by, p->reader->id)))
                         continue;
-                const int r = history_entry_write(page, row);
+                const int r = history_entry_write(page, row, &notices);
                 if (r < 0)
                         return r;
-                escalation_entries_write(p, &row->event, &outcome);
+                history_notices_add(p, &row->event, &outcome, &notices);
         }
         for (; next < all->count; next++)
-                eventless_entry_write(page, &all->entries[next]);
+                eventless_entry_write(page, &all->entries[next], &notices);
+        history_notices_flush(p, &notices);
         json_close(&p->q->json, ']');
         return 0;
 }
