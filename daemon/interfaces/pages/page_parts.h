@@ -10,6 +10,7 @@
 #include "query/work_queue.h"
 #include "store/events.h"
 #include "store/quotations.h"
+#include "work_rows.h"
 
 /* Each of these functions writes one page's data as a JSON object. Unless the function has failed the request
  * itself, the user sees "not found" for -ENOENT and "busy" for any other error. */
@@ -38,6 +39,7 @@ int page_call_preference_write(const PageView *p, const Case *c, Arena *scratch)
 /* Defined in page_values.c: */
 Text page_time(const PageView *p, WallTime t);
 Text page_deadline(const PageView *p, WallTime t); /* Formats a time so that it can follow "by" or "since". */
+Text page_time_input_value(const PageView *p, WallTime t); /* Formats a time for a datetime-local input. */
 /* Writes an open case's response deadline, unless an appointment stands in its place, and what became of that. */
 void page_call_due_write(const PageView *p, const Case *c);
 Text page_token(const PageView *p, const Case *c, int32_t sequence);  /* Returns the token for the user's link to a case. */
@@ -132,10 +134,17 @@ int page_actions_write(const PageView *p, const CaseSight *s, bool is_former_own
 /* Adds the colleagues whom the user may choose as an owner or substitute. Returns how many of them are not away. */
 int page_colleagues_write_and_count_present(const PageView *p, Text except, bool with_groups) MUST_CHECK;
 
+/* Defined in page_choices.c: */
+bool page_takes_calls(const CasePage *page); /* Returns whether the user can record a call to the customer. */
+/* Adds the order of the forms, for part-choices.html. Call page_status_write() first. */
+void page_choices_write(const CasePage *page);
+
 /* Defined in page_work.c: */
 
 /* Adds a work item's kind and due times, for part-work-tag.html. */
 void page_work_kind_and_due_write(const PageView *p, const WorkItem *item, const Case *c);
+/* Adds the row's items after the first. Requests for help and customer messages are quoted only with has_words. */
+void page_other_work_write(const PageView *p, const WorkRow *row, const Case *c, bool has_words);
 /* Returns item->what, shortened if it is a customer's message. */
 Text page_work_excerpt(const WorkItem *item, Arena *arena);
 void page_facts_write(const PageView *p, const CaseSight *s);       /* Adds the case's severity, account value and attempts. */

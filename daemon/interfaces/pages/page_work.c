@@ -73,10 +73,28 @@ void page_work_kind_and_due_write(const PageView *p, const WorkItem *item, const
         json_close(&p->q->json, '}');
 }
 
-/* Writes one work item. The comment and the attempts are included only for the case's owner, or for a help request
- * or customer message, because the assignee of another task may be a former owner. */
-static int item_write(const PageView *p, const WorkItem *item)
+void page_other_work_write(const PageView *p, const WorkRow *row, const Case *c, bool has_words)
 {
+        JsonWriter *w = &p->q->json;
+        json_field_open(w, "other_work", '[');
+        for (size_t i = 1; i < row->count; i++) {
+                const WorkItem *item = row->items[i];
+                const bool shows_text = has_words || item->kind == WORK_COMMITMENT;
+                const bool is_other_person = !text_equal(item->who, row->items[0]->who);
+                json_open(w, '{');
+                page_work_kind_and_due_write(p, item, c);
+                json_members(w, J_TEXT("what", shows_text ? page_work_excerpt(item, p->q->arena) : TEXT_NONE),
+                             J_TEXT("who", is_other_person ? page_name(p, item->who) : TEXT_NONE));
+                json_close(w, '}');
+        }
+        json_close(w, ']');
+}
+
+/* Writes one case's row. The comment and the attempts are included only for the case's owner, or for a help request
+ * or customer message, because the assignee of another task may be a former owner. */
+static int row_write(const PageView *p, const WorkRow *row)
+{
+        const WorkItem *item = row->items[0];
         CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 14);
         JsonWriter *w = &p->q->json;
         CaseSight s;
@@ -91,6 +109,7 @@ static int item_write(const PageView *p, const WorkItem *item)
         page_work_kind_and_due_write(p, item, c);
         json_members(w, J_TEXT("what", page_work_excerpt(item, scratch)),
                      J_TEXT("who", text_equal(item->who, p->reader->id) ? TEXT_NONE : page_name(p, item->who)));
+        page_other_work_write(p, row, c, true);
         if (s.role == RECIPIENT_OWNER || item->kind == WORK_HELP || item->kind == WORK_REPLY) {
                 json_field_text(w, "comment", grapheme_excerpt(scratch, s.comment, EXCERPT_CHARACTERS));
                 json_field_text(w, "attempt",
@@ -127,17 +146,18 @@ static bool dash_separated_keys_contain(Text keys, Text key)
         return false;
 }
 
-/* Writes the user's next due item outside the case `current`. The URL parameter "seen" lists the due items that the
- * user has already been led to. Without that list, a skipped item would be offered again after every other item. */
-static int due_count_and_next_item_write(const PageView *p, const WorkQueue *queue, int64_t current)
+/* Writes the user's next due case other than `current`. The URL parameter "seen" lists the due items that the user
+ * has already been led to. Without that list, a skipped case would be offered again after every other case. */
+static int due_count_and_next_case_write(const PageView *p, const WorkRows *all, bool is_partial, int64_t current)
 {
         Arena *arena = p->q->arena;
         const Text before = web_parameter(arena, p->query, "seen");
-        const WorkItem *next = NULL;
+        const WorkRow *next = NULL;
         Buffer seen = buffer_in(arena);
         bool is_unfinished = false;
-        for (size_t i = 0; i < queue->count; i++) {
-                const WorkItem *item = &queue->items[i];
+        for (size_t i = 0; i < all->count; i++) {
+                const WorkRow *row = &all->rows[i];
+                const WorkItem *item = row->items[0];
                 if (!item_is_due(item))
                         continue;
                 const Text key = item_key(item, arena);
@@ -146,24 +166,27 @@ static int due_count_and_next_item_write(const PageView *p, const WorkQueue *que
                         before.data ? dash_separated_keys_contain(before, key) : is_here && item->section == WORK_NOW;
                 is_unfinished |= is_here;
                 if (!next && !is_here && !is_seen)
-                        next = item;
-                if (is_seen || item == next)
+                        next = row;
+                if (is_seen || row == next)
                         buffer_putf(&seen, "%s" TEXT_F, seen.len > 0 ? "-" : "", TEXT_ARG(key));
         }
-        json_members(&p->q->json, J_INTEGER("due_count", queue->counts[WORK_NOW] + queue->counts[WORK_OUTCOME]),
-                     J_BOOL("is_partial", queue->is_partial), J_BOOL("is_unfinished", is_unfinished),
+        json_members(&p->q->json, J_INTEGER("due_count", all->counts[WORK_NOW] + all->counts[WORK_OUTCOME]),
+                     J_BOOL("is_partial", is_partial), J_BOOL("is_unfinished", is_unfinished),
                      J_BOOL("is_last", is_unfinished && !next), J_TEXT("seen", buffer_text(&seen)));
         if (!next || seen.len > SEEN_BYTES_MAX)
                 return 0;
         json_key(&p->q->json, "next");
-        return item_write(p, next);
+        return row_write(p, next);
 }
 
 int page_next_write(const PageView *p, int64_t current)
 {
         WorkQueue *queue = NULL;
         const int r = work_queue_build_first_items(p->session, p->reader->id, p->now, p->q->arena, &queue);
-        return r < 0 ? r : due_count_and_next_item_write(p, queue, current);
+        if (r < 0)
+                return r;
+        const WorkRows rows = work_rows_group(queue, p->q->arena);
+        return due_count_and_next_case_write(p, &rows, queue->is_partial, current);
 }
 
 /* ---- the page ---------------------------------------------------------------------------------------------------- */
@@ -183,14 +206,14 @@ static int review_write(const PageView *p, const ReviewItem *review)
         return 0;
 }
 
-/* Writes one section of the work queue, whose items begin at index `first`. The section "Later" also lists the
+/* Writes one section of the work queue, whose rows begin at index `first`. The section "Later" also lists the
  * responses that wait for review. */
-static int section_write(const PageView *p, const WorkQueue *queue, WorkSection section, size_t first)
+static int section_write(const PageView *p, const WorkRows *all, WorkSection section, size_t first)
 {
         JsonWriter *w = &p->q->json;
         ReviewItem *reviews = NULL;
         int r = section == WORK_LATER ? reviews_of_person(p->session, p->reader->id, p->now, p->q->arena, &reviews) : 0;
-        const size_t count = queue->counts[section], total = count + (size_t)MAX_OF(r, 0);
+        const size_t count = all->counts[section], total = count + (size_t)MAX_OF(r, 0);
         if (r < 0 || total == 0)
                 return r;
         const bool shows_all = web_parameter(p->q->arena, p->query, "all").data != NULL;
@@ -200,7 +223,7 @@ static int section_write(const PageView *p, const WorkQueue *queue, WorkSection 
                      J_INTEGER("n", total - shown), J_BOOL("shows_all", shows_all));
         json_field_open(w, "items", '[');
         for (size_t i = 0; i < MIN_OF(count, shown); i++) {
-                r = item_write(p, &queue->items[first + i]);
+                r = row_write(p, &all->rows[first + i]);
                 if (r < 0)
                         return r;
         }
@@ -241,10 +264,11 @@ int own_page(const PageView *p)
         int r = work_queues(p->session, (TextList){ &reader, 1 }, p->now, p->q->arena, &queue);
         if (r < 0)
                 return r;
+        const WorkRows rows = work_rows_group(queue, p->q->arena);
         json_open(w, '{');
         json_key(w, "absences");
         absences_write(p->q, p->session, p->reader->id, p->eyes.language, p->now);
-        r = due_count_and_next_item_write(p, queue, 0);
+        r = due_count_and_next_case_write(p, &rows, queue->is_partial, 0);
         if (r < 0)
                 return r;
         r = page_own_open_improvements_write(p);
@@ -258,10 +282,10 @@ int own_page(const PageView *p)
         json_field_open(w, "sections", '[');
         size_t first = 0;
         for (WorkSection section = 0; section < WORK_SECTION_MAX; section++) {
-                r = section_write(p, queue, section, first);
+                r = section_write(p, &rows, section, first);
                 if (r < 0)
                         return r;
-                first += queue->counts[section];
+                first += rows.counts[section];
         }
         json_close(w, ']');
         json_close(w, '}');

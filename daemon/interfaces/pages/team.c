@@ -39,8 +39,9 @@ void person_and_absences_write(const PageView *p, Text id)
         absences_write(p->q, p->session, id, p->eyes.language, p->now);
 }
 
-int team_item_write(const PageView *p, const WorkItem *item, Text person)
+static int row_write(const PageView *p, const WorkRow *work, Text person)
 {
+        const WorkItem *item = work->items[0];
         CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 14);
         JsonWriter *w = &p->q->json;
         const bool has_words = item->kind == WORK_HELP || item->kind == WORK_REPLY;
@@ -59,30 +60,37 @@ int team_item_write(const PageView *p, const WorkItem *item, Text person)
         json_members(
                 w, J_INTEGER("case", c.number), J_TEXT("who", page_name(p, person)),
                 J_TEXT("what", r >= 0 && (!has_words || row.is_full) ? page_work_excerpt(item, scratch) : TEXT_NONE));
-        if (r >= 0)
+        if (r >= 0) {
+                page_other_work_write(p, work, &c, row.is_full);
                 r = list_row_write(p, &row, false, scratch);
+        }
         json_close(w, '}');
         return r == -ENOENT ? 0 : r;
 }
 
+int team_item_write(const PageView *p, const WorkItem *item, Text person)
+{
+        return row_write(p, &(WorkRow){ &item, 1 }, person);
+}
+
 /* ---- one member's queue ------------------------------------------------------------------------------------------ */
 
-static int section_write(const PageView *p, const WorkQueue *queue, WorkSection section)
+static int section_write(const PageView *p, const WorkRows *all, WorkSection section)
 {
         JsonWriter *w = &p->q->json;
         size_t shown = 0;
         json_open(w, '{');
         json_field_open(w, "items", '[');
-        for (size_t i = 0; i < queue->count && shown < SECTION_ROWS_MAX; i++)
-                if (queue->items[i].section == section) {
-                        const int r = team_item_write(p, &queue->items[i], TEXT_NONE);
+        for (size_t i = 0; i < all->count && shown < SECTION_ROWS_MAX; i++)
+                if (all->rows[i].items[0]->section == section) {
+                        const int r = row_write(p, &all->rows[i], TEXT_NONE);
                         if (r < 0)
                                 return r;
                         shown++;
                 }
         json_close(w, ']');
-        json_members(w, J_WORD("section", work_section_text(section)), J_INTEGER("count", queue->counts[section]),
-                     J_INTEGER("omitted", queue->counts[section] - shown));
+        json_members(w, J_WORD("section", work_section_text(section)), J_INTEGER("count", all->counts[section]),
+                     J_INTEGER("omitted", all->counts[section] - shown));
         json_close(w, '}');
         return 0;
 }
@@ -97,12 +105,13 @@ int team_queue_page(const PageView *p)
         int r = work_queues(p->session, (TextList){ &person, 1 }, p->now, p->q->arena, &queue);
         if (r < 0)
                 return r;
+        const WorkRows rows = work_rows_group(queue, p->q->arena);
         json_open(w, '{');
         person_and_absences_write(p, person);
         json_field_bool(w, "has_open", owner_has_cases_in_state(p, person, STATE_FILTER_OPEN) > 0);
         json_field_open(w, "sections", '[');
         for (WorkSection section = 0; section < WORK_REFERRED; section++) {
-                r = section_write(p, queue, section);
+                r = section_write(p, &rows, section);
                 if (r < 0)
                         return r;
         }

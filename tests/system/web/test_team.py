@@ -44,7 +44,8 @@ def test_a_manager_covers_for_a_sick_rep_in_three_clicks(env: Env) -> None:
     assert ana == {"Owner": "Ana Lima", "Open": "4", "Waiting": "3", "Overdue": "0", "To do now": "2", "Later": "6",
                    "Outcomes to record": "0", "Attempts": "1", "Overdue commitments": "1", "Unresolved": "0", "Requests for help": "0"}
     assert [row["Owner"] for row in others] == ["Ben Okoye", "Cleo Marin"]
-    assert company.page("joe", "board").follow("Ana Lima").follow("Work queue").customers() == [item["customer_name"] for item in company.ctl("queue", "ana")["items"]]
+    assert company.page("joe", "board").follow("Ana Lima").follow("Work queue").customers() == list(
+        dict.fromkeys(item["customer_name"] for item in company.ctl("queue", "ana")["items"]))
     assert "Check the meter" in company.page("mia", "board").text and "Check the meter" not in company.page("rita", "board").text
     preview = company.page("joe", "absence").follow("Ana Lima").submit(until=day(4), to="ben", preview="1").text
     _, moves, covered, stays = re.split("Will be reassigned · 4|Covered during the absence · 3|Won't be reassigned · 1", preview)

@@ -63,7 +63,7 @@ def test_page_command_and_api_show_the_same_queue(env: Env, database: str) -> No
     shown = [(part.partition('"')[0], int(number)) for part in page.body.split('<h2 id="')[1:] for number in re.findall(r">#(\d+)<", part)]
     assert shown == [(section, case) for section, _, case in expected]
     assert re.search(r"Client 2 Try again [^#]*Comment 2. Call by [^#]*#2 · 2 of 10 · voicemail (on|at) ", page.text), page.text
-    assert queue(company, "ana") == [("now", "call", 7)] and "Waiting for colleagues · 1" in company.page("ana").text
+    assert queue(company, "ana") == [("now", "call", 7)] and "Commitment: a refund · Ben Okoye Due " in company.page("ana").text
     assert queue(company, "dan") == [] and "Nothing to do right now" in company.page("dan").text
     assert [item["case"] for item in api["ben-at-desk"].ask("queue").said["items"]] == [6]
     assert api["ana"].ask("queue?person=ben").status == 403
@@ -83,7 +83,7 @@ def test_next_follows_the_queue_through_a_long_backlog(env: Env, database: str) 
     assert "Continue with Client 1 " in next_of(Page(url)).text
     for number in (250, *range(1, 211)):
         assert company.daemon.ask("attempt", str(number), "--by", "ana", "--result", "voicemail")["exit"] == 0
-    assert "Continue with Client 211 39 items left to do" in Page(url).text
+    assert "Continue with Client 211 39 cases left to do" in Page(url).text
 
 
 def test_next_visits_each_item_once_even_if_it_stays_due(env: Env) -> None:
@@ -94,7 +94,7 @@ def test_next_visits_each_item_once_even_if_it_stays_due(env: Env) -> None:
         page = next_of(page)
         assert f"#{number} " in page.text
         page = page.submit(**entered) if entered else page
-    assert next_of(page) is None and "2 items left to do" in page.text
+    assert next_of(page) is None and "2 cases left to do" in page.text
     assert "#1 " in next_of(page.follow("Back to My work")).text
 
 
@@ -195,7 +195,7 @@ def test_invalid_input_is_kept_and_its_field_is_named(env: Env) -> None:
     for result, label, entered in (
             ("correct", "Phone", {"phone": "ask <her> son", "name": "Mia"}), ("correct", "Phone", {"phone": ""}),
             ("correct", "Email", {"email": "maria@"}), ("correct", "Name", {"name": "x" * 101}),
-            ("appointment", "Date and time", {"appointment-at": f"{day(32)}T09:00"}), ("later", "Date and time", {"when": "soon"}),
+            ("appointment", "Date and time", {"appointment-at": f"{day(32)}T09:00"}), ("later", "Another time", {"when": "soon"}),
             ("spoke", "Due date", {"due": day(-1), "promise": "a refund", "spoke-note": "She is upset"}),
             ("refer", "Due date", {"refer-due": day(400), "refer-to": "dan", "refer-what": "a refund"}),
             ("not-mine", "New owner", {"to": "ben", "assign-note": "please"}),
