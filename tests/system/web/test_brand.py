@@ -22,7 +22,7 @@ def test_a_pale_company_colour_stays_legible_and_files_are_self_contained(env: E
     company.start(complaint("Zoe", "ana"))
     start, home = Page(company.url + "/"), company.page("ana")
     assert "North & <Wind>" in start.text and "My work" not in start.text
-    assert "North & <Wind> My work Cases Accounts My results Absence Ana Lima" in home.text
+    assert "North & <Wind> My work Cases My results Menu Accounts Absence Ana Lima" in home.text
     _, headers, logo = request(urljoin(home.url, home.body.split('<img src="')[1].split('"')[0]))
     assert (headers["content-type"], logo.strip()) == ("image/svg+xml", LOGO) and "sandbox" in headers["content-security-policy"]
 

@@ -27,7 +27,8 @@ DAYS = {"from", "until", "period"}
 
 def links_of(markup: str, base: str) -> list[tuple[str, int | None]]:
     """Each with the count that it shows. The menus of periods and the filter chips are choices, which may match nothing."""
-    markup = re.sub(r'<details class="menu".*?</details>|<p class="chips">.*?</p>', "", markup, flags=re.DOTALL)
+    header, start, content = markup.rpartition("<main ")
+    markup = header + start + re.sub(r'<details class="menu".*?</details>|<p class="chips">.*?</p>', "", content, flags=re.DOTALL)
     links = []
     for target, label, total in LINK.findall(markup):
         count = total or re.sub(r"<[^>]+>|(?<=\d) (case|missed|call|resolution).*|[\s,]", "", label)

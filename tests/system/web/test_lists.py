@@ -153,7 +153,7 @@ def test_every_role_on_every_route(env: Env) -> None:
                 page = Page(f"{company.url}/{route}/{token(who, int(route == 'c'))}?{query}")
                 seen = "".join(letter for letter, marker in markers.items() if marker in page.body)
                 assert (page.status, seen) == (404 if expected is None else 200, expected or ""), (who, target, page.status, seen)
-        menu = {"My work": row[0], "Team": row[3], "Feedback": row[4], "Reports": row[5]}
+        menu = {"My work": row[0], "Team": row[3], "Reports": row[5], "Feedback": row[4]}
         assert [link.text for link in company.page(who).links if link.text in menu] == [name for name in menu if menu[name] is not None]
     assert company.page("otto", "cases", "search=noisy").customers() == []
     assert company.page("joe", "cases", "owner=dan").customers() == []
