@@ -15,7 +15,10 @@ async function faults(page, url, colorScheme) {
   await page.goto("about:blank");       // the same URL with a fragment would not be loaded again
   await page.emulateMedia({ colorScheme });
   await page.goto(url);
-  await page.evaluate(() => document.querySelectorAll(".choices details").forEach(e => { e.name = ""; e.open = true; }));
+  await page.evaluate(() => {
+    document.querySelectorAll(".choices details").forEach(e => { e.open = true; });
+    document.querySelectorAll(".option").forEach(e => e.classList.add("open"));
+  });
   await page.evaluate(axe.source);
   const result = await page.evaluate(() => axe.run({ resultTypes: ["violations"], runOnly: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"] }));
   for (const { id, nodes } of result.violations) found.push(`${id}: ${nodes[0].html.slice(0, 200)}`);
@@ -51,8 +54,8 @@ async function story(browser) {
   await page.goto(input.case);
   const seen = { first: await page.locator("main").innerText(), said };
   seen.askedAt = (await page.locator("#result h2").boundingBox()).y;
-  await byKeyboard(page, "#result summary");
-  await page.keyboard.press("Space");
+  await byKeyboard(page, "#result .option > a");
+  await page.keyboard.press("Enter");
   await byKeyboard(page, "[name=spoke-note]");
   await page.keyboard.type("She is glad that we called");
   await byKeyboard(page, "button");
@@ -62,7 +65,7 @@ async function story(browser) {
   await page.getByRole("button", { name: "Undo" }).click();
   await page.getByText("Undone.").waitFor();
   seen.undone = await page.locator("main").innerText();
-  await page.locator("summary", { hasText: "Reassign" }).click();
+  await page.getByRole("link", { name: "Reassign" }).click();
   await page.getByLabel("New owner").first().selectOption("ben");
   await page.getByRole("button", { name: "Reassign" }).click();
   await page.getByText("This case is now assigned to").waitFor();
@@ -76,7 +79,7 @@ async function photograph(browser, { url, width, height, path, choice, fullPage 
   const page = await context.newPage();
   await page.goto(url);
   if (choice) {
-    await page.locator("summary", { hasText: choice }).click();
+    await page.getByRole("link", { name: choice }).click();
     await page.locator("#result").evaluate(e => e.scrollIntoView());
   }
   await page.screenshot({ path, fullPage });

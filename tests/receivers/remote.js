@@ -9,16 +9,39 @@ async function navigate(page, control) {
   return { status: response.status() };
 }
 
+// A link under "More" or "Menu" takes a second tap.
+async function reveal(link) {
+  await link.waitFor({ state: "attached" });
+  if (await link.isVisible()) return { taps: 1 };
+  await link.locator("xpath=ancestor::details/summary").click();
+  return { taps: 2 };
+}
+
+async function follow(page, name) {
+  const visible = page.getByRole("link", { name });
+  if (await visible.count()) return navigate(page, visible);
+  const inMenu = page.locator("nav a", { hasText: name });
+  return { ...await reveal(inMenu), ...await navigate(page, inMenu) };
+}
+
+async function unfold(page, hasText) {
+  const titles = page.locator("main :is(summary, .option > a:first-child)", { hasText }), visible = titles.locator("visible=true");
+  const title = (await visible.count() ? visible : titles).first();
+  const result = await reveal(title);
+  await title.click();
+  return result;
+}
+
 const labelled = (page, label) => page.getByLabel(label).locator("visible=true").first();
 const COMMANDS = {
   open: async (page, url) => ({ status: (await page.goto(url)).status() }),
-  follow: (page, name) => navigate(page, page.getByRole("link", { name })),
+  follow,
   jump: (page, name) => page.getByRole("link", { name, exact: true }).click(),
   figure: (page, hasText, label) => navigate(page, page.locator("tr", { hasText }).locator(`td[data-label="${label}"] a`)),
   headline: (page, label) => navigate(page, page.locator(`dt:text-is("${label}") + dd a`)),
   press: (page, name) => navigate(page, page.getByRole("button", { name })),
   back: async page => ({ status: (await page.goBack())?.status() }),
-  unfold: (page, hasText) => page.locator("summary", { hasText }).first().click().then(() => ({})),
+  unfold,
   check: (page, label) => labelled(page, label).check(),
   fill: (page, label, text) => page.getByLabel(label).and(page.locator(":not([type=radio]):visible")).first().fill(text),
   type: (page, label, keys) => labelled(page, label).pressSequentially(keys),

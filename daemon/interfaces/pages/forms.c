@@ -176,7 +176,7 @@ static const FormChoice CHOICES[] = {
         { "unsubscribe", "consent", COMMAND_UNSUBSCRIBE },
         { "unblock", "consent", COMMAND_UNBLOCK },
         { "correct-address", "address", COMMAND_CORRECT },
-        { "later", "later", COMMAND_PLAN, .time = "when" },
+        { "later|in-an-hour|next-working-day", "later", COMMAND_PLAN, .time = "when" },
         { "note", "note", COMMAND_NOTE, "note", PHRASE("Enter a note") },
         { "answer", "answer", COMMAND_NOTE, "answer-note", PHRASE("Enter a reply") },
         { "commit", "plan", COMMAND_COMMIT, "commit-what", PHRASE("Describe what needs to be done"), "commit-due" },
@@ -240,6 +240,17 @@ static void call_arguments_fill(Visit *v, const FormChoice *choice, ActionArgs *
         number_argument_set(v, &a->minutes, web_field(v->request, "minutes"));
 }
 
+/* Returns the time of a planned call or an appointment. The hour counts from the tap, because the page may have been
+ * open for a while. The next working day is the time that its button showed. */
+static Text call_time_read(Visit *v, const FormChoice *choice)
+{
+        const Text result = web_field(v->request, "result");
+        if (text_is(result, "in-an-hour"))
+                return TEXT("1 hour");
+        const char *field = text_is(result, "next-working-day") ? "next-day" : choice->time;
+        return form_field_read_and_validate(v, field, PHRASE("Enter a date and time"));
+}
+
 static void chosen_action_add(Visit *v, const FormChoice *choice)
 {
         const CommandId id =
@@ -255,7 +266,7 @@ static void chosen_action_add(Visit *v, const FormChoice *choice)
         if (id == COMMAND_CONTACT || id == COMMAND_ATTEMPT)
                 call_arguments_fill(v, choice, a);
         else if (id == COMMAND_PLAN || id == COMMAND_APPOINTMENT)
-                a->at = form_field_read_and_validate(v, choice->time, PHRASE("Enter a date and time"));
+                a->at = call_time_read(v, choice);
         else if (choice->time)
                 a->due = due_time_read(v, field_name_with_commitment_number(v, choice->time));
         if (id == COMMAND_UNDO)

@@ -234,7 +234,7 @@ static int body_write(CasePage *page)
                      J_BOOL("is_owner", text_equal(c->owner, p->reader->id)), J_WORD("reason", reason_of(p, s)),
                      J_BOOL("is_history_cut", case_page_is_cut(page)), J_BOOL("is_summary", !page->has_words),
                      J_BOOL("is_forgotten", case_is_forgotten(c)),
-                     J_BOOL("takes_calls", c->state != CASE_CLOSED || (follow_up_last(c->follow_ups, FOLLOW_UP_REPLY) && !case_page_is_cut(page))),
+                     J_BOOL("takes_calls", page_takes_calls(page)),
                      J_BOOL("asks_minutes", p->config->pilot.hourly_rate > 0));
         r = page_status_write(page);
         if (r < 0)

@@ -78,8 +78,7 @@ static Text preferred_time_input_value(const CasePage *page, const EventRow *wis
         const FollowUp *agreed = follow_up_appointment(page->c->follow_ups, p->now);
         if (!wall_before(p->now, wish->event.due_at) || (agreed && agreed->number > wish->sequence))
                 return TEXT_NONE;
-        const Civil t = zone_local(p->reader->zone, wish->event.due_at);
-        return arena_textf(p->q->arena, "%04d-%02d-%02dT%02d:%02d", t.year, t.month, t.day, t.hour, t.minute);
+        return page_time_input_value(p, wish->event.due_at);
 }
 
 static bool note_is_hidden_from_team(const CasePage *page, const CaseEvent *e)

@@ -23,7 +23,7 @@ static const InputField FIELDS[] = {
         { "attempt-note", PHRASE("Note"), "textarea", NOTE_CHARACTERS },
         { "promise", PHRASE("What needs to be done?"), "text", TASK_CHARACTERS },
         { "due", PHRASE("Due date"), "date" },
-        { "when", PHRASE("Date and time"), "datetime-local" },
+        { "when", PHRASE("Another time"), "datetime-local" },
         { "appointment-at", PHRASE("Date and time"), "datetime-local" },
         { "moved-at", PHRASE("New date and time"), "datetime-local" },
         { "text", PHRASE("Your message"), "textarea", NOTE_CHARACTERS },
@@ -135,7 +135,7 @@ void page_forms_write(const CasePage *page)
 {
         static const char *const FORMS[] = { "answer", "claim", "reached", "call-time", "tried",  "later",
                                              "plan",   "help",  "note",    "close",     "reopen", "amend",
-                                             "move",   "write", "address", "consent",   "assign" };
+                                             "move",   "write", "address", "consent",   "assign", "mark" };
         JsonWriter *w = &page->p->q->json;
         page_input_fields_write(page->p, 0);
         amount_label_data_write(page);
@@ -146,4 +146,5 @@ void page_forms_write(const CasePage *page)
                 json_close(w, '}');
         }
         json_close(w, '}');
+        page_choices_write(page);
 }

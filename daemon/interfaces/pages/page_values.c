@@ -13,6 +13,13 @@ Text page_deadline(const PageView *p, WallTime t)
         return wording_time(p->q->arena, &p->eyes, p->now, t, DAY_NEAR_LAST);
 }
 
+Text page_time_input_value(const PageView *p, WallTime t)
+{
+        const Civil local = zone_local(p->reader->zone, t);
+        return arena_textf(p->q->arena, "%04d-%02d-%02dT%02d:%02d", local.year, local.month, local.day, local.hour,
+                           local.minute);
+}
+
 void page_call_due_write(const PageView *p, const Case *c)
 {
         const CallProgress progress = call_progress(c, p->now);

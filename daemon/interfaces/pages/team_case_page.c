@@ -62,7 +62,7 @@ static int case_details_write(CasePage *page)
                      J_BOOL("is_group", c->owner_is_group), J_BOOL("is_summary", !page->has_words),
                      J_WORD("state", case_state_text(c->state)));
         json_members(w, J_BOOL("is_owner", text_equal(c->owner, p->principal.person)),
-                     J_BOOL("takes_calls", c->state != CASE_CLOSED || follow_up_last(c->follow_ups, FOLLOW_UP_REPLY)),
+                     J_BOOL("takes_calls", page_takes_calls(page)),
                      J_BOOL("asks_minutes", p->config->pilot.hourly_rate > 0), J_BOOL("is_limited", !page->has_words),
                      J_TEXT("recipient", c->owner_is_group ? TEXT_NONE : p->link.person));
         if (p->principal.person.data) {

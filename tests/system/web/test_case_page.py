@@ -142,7 +142,7 @@ def recorded(company: Company, number: int = 1) -> list[tuple]:
 
 
 def open_form(page: Page) -> list[str]:
-    return re.findall(r'<details name="choice" open>.*?name="form-name" value="([^"]+)"', page.body, re.DOTALL)
+    return re.findall(r'<div class="option open" id="form-([^"]+)"', page.body)
 
 
 def test_one_save_records_a_contact_with_what_follows_or_nothing(env: Env) -> None:

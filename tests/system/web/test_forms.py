@@ -61,7 +61,7 @@ def test_only_one_form_can_be_submitted_at_a_time(env):
     browser = Browser(env)
 
     def buttons():
-        return browser("evaluate", "[...document.querySelectorAll('button')].filter(b => b.checkVisibility({ visibilityProperty: true }))"
+        return browser("evaluate", "[...document.querySelectorAll('main button')].filter(b => b.checkVisibility({ visibilityProperty: true }))"
                                    ".map(b => b.innerText)")
     browser("open", case_page(shop).url)
     assert buttons() == ["Dismiss message"]     # and not "Stop messages"

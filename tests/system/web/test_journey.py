@@ -43,7 +43,7 @@ class Browser:
         reply = json.loads(self.process.stdout.readline())
         assert "error" not in reply and reply.get("status", status) == status, (command, values, reply)
         self.url = reply["url"]
-        self.clicks = 0 if command == "open" else self.clicks + (command not in ("fill", "select", "evaluate"))
+        self.clicks = 0 if command == "open" else self.clicks + reply.get("taps", command not in ("fill", "select", "evaluate"))
         return reply["text"]
 
     def save(self, form: str = "", choice: str = "", entries: dict[str, str] | None = None) -> str:
@@ -263,7 +263,7 @@ def a_sick_reps_twelve_cases_move(week: Week) -> None:
 def a_customer_rings_back(week: Week) -> None:
     case = week.open_cases("ben")[-1]
     week.home("joe")
-    week.browser("fill", "phone", f"(415) 555-01{case.number:02}")
+    week.browser("fill", "Search cases", f"(415) 555-01{case.number:02}")
     assert "\n1 case " in week.browser("press", "Search")
     assert case.response["account"]["product"] in week.browser("follow", case.name)
     week.task_done()
@@ -358,7 +358,7 @@ def back_works_after_saving(browser: Browser) -> None:
     browser("press", "Undo")
     browser("unfold", "I'll call later")
     assert "Enter a date and time" in browser("press", "Save", status=422)
-    browser.save(entries={"Date and time": f"{day(2)}T10:00"})
+    browser.save(entries={"Another time": f"{day(2)}T10:00"})
     assert "Omar" in browser("back", status=422)
 
 

@@ -92,7 +92,7 @@ def test_a_contact_is_told_from_the_phone_and_taken_back(env: Env) -> None:
     daemon, _, ana = opened(env)
     first = ana.ask()
     assert first.status == 200 and "Maria Silva" in first.text and "Nobody called back" in first.text
-    assert '<details name="choice" open' not in first.text
+    assert 'class="option open"' not in first.text
     after = ana.send(result="spoke", **{"spoke-note": "She gets a new card", "promise": "a new card", "due": (today() + timedelta(3)).isoformat()})
     case = daemon.ctl("case", 1)
     assert case["case"]["state"] == "contacted", after

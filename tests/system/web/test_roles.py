@@ -24,7 +24,8 @@ def test_a_case_reader_reads_every_case_and_changes_none(env: Env) -> None:
         assert sorted(listed.customers()) == ["Norma", "Sully"]
         assert [box.value[0] for box in listed.controls("case")] == (["2"] if who == "mia" else [])
         page = listed.follow("Norma")
-        assert all(text in page.text for text in ("noisy", "+1 555 0100", "She wants a refund", "Refund the fee", "History")) and not page.forms
+        assert all(text in page.text for text in ("noisy", "+1 555 0100", "She wants a refund", "Refund the fee", "History"))
+    assert not any(form.is_post for form in page.forms)
         for fields in ({"result": "recovered", "cause": "billing"}, {"result": "not-mine", "to": "dan"}, {"result": "kept-3"},
                        {"result": "undo", "event": "3"}, {"result": "note", "note": "x"}):
             assert Page(page.url, [*fields.items(), ("sequence", "3")]).status in (409, 422), fields
@@ -82,7 +83,7 @@ def test_the_readers_own_task_comes_first_and_is_unfolded(env: Env) -> None:
 
     def tasks(who: str) -> list[tuple[str, bool]]:
         body = company.page(who).follow("Norma").body
-        return [(what, bool(is_open)) for is_open, what in re.findall(r'<details name="choice"( open)?><summary>\s*<span><b dir="auto">(.*?)<', body)]
+        return [(what, bool(is_open)) for is_open, what in re.findall(r'<div class="option( open)?" id="[^"]+"><a [^>]+>\s*<span><b dir="auto">(.*?)<', body)]
 
     assert tasks("dan") == [("Refund", True), ("Ring back", False)]
     company.ctl("away", "dan", "--until", day(5), "--delegate", "eva")
