@@ -319,7 +319,7 @@ void start_page_serve(Visit *v)
                 if (address.len > 0)
                         login_end(v);
                 json_object(&w, J_TEXT("stranger", text_is_utf8(address) ? address : TEXT_NONE),
-                            J_BOOL("requires_login", v->config->web.requires_login));
+                            J_BOOL("requires_login", v->config->web.requires_login), J_BOOL("asks_address", true));
                 visit_notice_with_data(v, email.len > 0 ? 422 : 200,
                                        visit_parameter(v, "sent").data ? "is_sent" : "is_start", buffer_text(&b));
         }

@@ -107,7 +107,7 @@ def test_a_new_link_opens_the_page_that_was_asked_for(env):
 
     def renewed(who, route, query):
         browser("open", f"{company.url}/{route}/{token(who, until=time.time() - 3600)}?{query}", status=410)
-        assert browser("evaluate", "document.forms[0].length") == 1 and "on its way" in browser("press", "Send me a new link")
+        assert browser("evaluate", "document.forms[0].length") == 1 and "we've sent you a link" in browser("press", "Send me a new link")
         [data] = eventually(lambda: [body["data"] for record in company.receivers.records("http")
                                      if (body := json.loads(record["body"]))["type"] == "link" and f"/{route}/" in body["data"]["url"]], "it arrives")
         assert "text" not in data

@@ -165,4 +165,4 @@ def test_typed_text_survives_an_expired_link_or_login(env: Env) -> None:
     assert ana.open(f"{company.url}/sign-out").status == 404
     lapsed = Page(f"{company.url}/new/{token('ana', until=time.time() - 3600)}", [("name", "Olga"), ("comment", NOTE)])
     assert lapsed.status == 410 and all(words in lapsed.body for words in ("Copy your text", "Olga", "only then")) and "Sign in" not in lapsed.text
-    assert "on its way" in lapsed.submit(result="new-link").text
+    assert "we've sent you a link" in lapsed.submit(result="new-link").text

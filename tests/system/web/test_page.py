@@ -266,11 +266,12 @@ def test_who_has_an_old_link_or_none_is_sent_a_new_one(env: Env) -> None:
     first = old.ask()
     assert first.status == 410 and "This link has expired" in first.text and "Maria" not in first.text
     assert old.ask("POST", {}).status == 410 and links() == []
-    assert "A new link is on its way" in Phone(old.url + old.ask("POST", {"result": "new-link"}).headers["location"]).ask().text
+    assert "sent you a link in the last few minutes" in Phone(old.url + old.ask("POST", {"result": "new-link"}).headers["location"]).ask().text
     url, = eventually(links, "the link arrives")
     assert "Maria Silva" in Phone(url).ask().text
     start = Phone(f"{base}/")
     assert start.ask("POST", {"email": "ana@example.com"}).headers["location"] == start.ask("POST", {"email": "x@example.com"}).headers["location"]
+    assert "If this address is registered, we" in Phone(f"{base}/?sent").ask().text
     mistyped = start.ask("POST", {"email": "ana.example.com"})
     assert mistyped.status == 422 and 'value="ana.example.com"' in mistyped.text
     assert start.ask("POST", {"email": "Ben@Example.com"}).status == 303
