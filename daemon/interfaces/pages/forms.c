@@ -7,12 +7,22 @@
 #include "values/number.h"
 #include "visit.h"
 
-void visit_field_error_add(Visit *v, const char *field, const char *text)
+static void error_add(Visit *v, const char *field, const char *text, const char *label)
 {
         JsonWriter w = json_writer(&v->errors);
         w.needs_comma = v->errors.len > 0;
-        json_object(&w, J_WORD("field", field), J_WORD("text", text),
-                    J_WORD("label", v->kind->is_of_case ? page_field_label(text_from(field)) : NULL));
+        json_object(&w, J_WORD("field", field), J_WORD("text", text), J_WORD("label", label));
+}
+
+void visit_field_error_add(Visit *v, const char *field, const char *text)
+{
+        error_add(v, field, text, NULL);
+}
+
+/* Adds an error whose text does not say which field it is about, so that the summary must name the field. */
+static void labelled_error_add(Visit *v, const char *field, const char *text)
+{
+        error_add(v, field, text, v->kind->is_of_case ? page_field_label(text_from(field)) : NULL);
 }
 
 static void on_action_done(Request *q);
@@ -35,7 +45,7 @@ Text form_field_read_and_validate(Visit *v, const char *field, const char *missi
         if (value.len == 0 && missing)
                 visit_field_error_add(v, field, missing);
         if (value.len > REQUEST_TEXT_BYTES_MAX)
-                visit_field_error_add(v, field, PHRASE("Enter 2,000 characters or fewer"));
+                labelled_error_add(v, field, PHRASE("Enter 2,000 characters or fewer"));
         return value.len > 0 ? value : TEXT_NONE;
 }
 
@@ -119,8 +129,9 @@ static Text changed_field_read(Visit *v, const char *field, const char *shown)
         const Text typed = web_field(v->request, field);
         if (!typed.data || text_equal(text_trim(typed), text_trim(web_field(v->request, shown))))
                 return TEXT_NONE;
-        return form_field_read_and_validate(
-                v, field, web_field(v->request, shown).len > 0 ? PHRASE("This field cannot be blank") : NULL);
+        if (text_trim(typed).len == 0)
+                labelled_error_add(v, field, PHRASE("This field cannot be blank"));
+        return form_field_read_and_validate(v, field, NULL);
 }
 
 static void correct_arguments_fill(Visit *v, ActionArgs *a)
@@ -439,7 +450,7 @@ static void on_action_done(Request *q)
         else if (q->error)
                 refused = q;
         if (refused && refused->act.invalid)
-                visit_field_error_add(v, refused_field(v, refused), refused->act.problem);
+                labelled_error_add(v, refused_field(v, refused), refused->act.problem);
         else if (refused)
                 v->refused = refused->act.problem ? text_from(refused->act.problem) : request_refusal(refused);
         (refused ? visit_show : next_action_run)(v);

@@ -200,10 +200,11 @@ def test_invalid_input_is_kept_and_its_field_is_named(env: Env) -> None:
             ("refer", "Due date", {"refer-due": day(400), "refer-to": "dan", "refer-what": "a refund"}),
             ("not-mine", "New owner", {"to": "ben", "assign-note": "please"}),
             (f"reschedule-{event}", "New due date", {f"reschedule-due-{event}": day(-1), f"reschedule-note-{event}": "no stock"}),
-            (f"decline-{event}", "Reason", {f"decline-note-{event}": " "})):
+            (f"decline-{event}", "", {f"decline-note-{event}": " "})):
         refused = page.submit(("result", result), *entered.items())
         invalid = [control.name for form in refused.forms for control in form.controls if "aria-invalid" in control.attributes]
-        assert (refused.status, invalid) == (422, list(entered)[:1]) and f"problem {label} –" in refused.text, (entered, refused.text)
+        summary = f"problem {label} –" if label else "problem Enter a short reason"
+        assert (refused.status, invalid) == (422, list(entered)[:1]) and summary in refused.text, (entered, refused.text)
         assert {name: refused.controls(name)[0].value for name in entered} == entered
     assert page.submit(result="correct").status == 200
     typed = [("result", "refer"), ("refer-to", "Nobody Known"), ("refer-what", "a refund"), ("refer-due", day(2))]
