@@ -17,7 +17,7 @@ static Text time_text(const Facts *facts, WallTime t, Arena *arena)
         const Text time =
                 wording_time(arena, &(Reader){ facts->reader_zone, facts->language }, WALL_NONE, t, DAY_NAMED);
         return time.data && facts->reader_zone
-                       ? arena_join(arena, time, TEXT(" ("), facts->reader_zone->name, TEXT(")"))
+                       ? arena_join(arena, time, TEXT(" ("), wording_zone(arena, facts->reader_zone), TEXT(")"))
                        : time;
 }
 

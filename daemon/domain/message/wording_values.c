@@ -86,6 +86,15 @@ bool wording_asks_to_act(const Facts *facts)
 static const char *const DAYS[] = { PHRASE("Mon"), PHRASE("Tue"), PHRASE("Wed"), PHRASE("Thu"),
                                     PHRASE("Fri"), PHRASE("Sat"), PHRASE("Sun") };
 
+Text wording_zone(Arena *arena, const Zone *zone)
+{
+        if (!text_starts(zone->name, TEXT("Etc/")))
+                return zone->name;
+        /* These zones are fixed offsets, and their names have the opposite sign: Etc/GMT-2 is two hours ahead of UTC. */
+        const int hours = zone->changes[0].offset_seconds / 3600;
+        return hours == 0 ? TEXT("UTC") : arena_textf(arena, "UTC%+d", hours);
+}
+
 Text wording_date(Arena *arena, const Language *language, Civil at)
 {
         return localize_day(at.month, at.day, language, arena);

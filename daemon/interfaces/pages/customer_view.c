@@ -115,6 +115,7 @@ static void dates_write(const Writing *x)
 {
         const FollowUp *appointment = follow_up_appointment(x->s->c.follow_ups, x->tx->now);
         json_members(x->w, J_TEXT("zone", x->reader.zone->name),
+                     J_TEXT("zone_label", wording_zone(x->tx->arena, x->reader.zone)),
                      J_TEXT("appointment", time_text(x, appointment ? appointment->due_at : WALL_NONE)));
         json_field_open(x->w, "promised", '[');
         for (WallTime t = commitment_due_on_later_day(x, WALL_NONE); wall_is_set(t);

@@ -192,6 +192,7 @@ Text wording_attempt_author(Arena *arena, const Facts *facts, Text attempt); /* 
 /* Who else is in touch: one sentence. */
 Text wording_linked(Arena *arena, const Reader *reader, WallTime now, const Linked *linked);
 
+Text wording_zone(Arena *arena, const Zone *zone); /* for customers: "Europe/London", "UTC", "UTC+2" */
 Text wording_date(Arena *arena, const Language *language, Civil at); /* "25 Dec" */
 Text wording_full_date(Arena *arena, const Language *language, int64_t day); /* "25 Dec 2026", from days since 1970 */
 Text wording_day(Arena *arena, const Reader *reader, WallTime t); /* "Fri 25 Dec" */

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 
+import pytest
 from delivery.test_customer_messages import Shop, link, text
 from harness.company import Company, complaint, day
 from harness.core import Env, eventually
@@ -255,3 +256,13 @@ def test_the_page_says_when_the_rep_must_tell_the_customer(env: Env) -> None:
 
     page = page.submit(result="unsubscribe").submit(result="appointment", appointment_at=f"{day(2)}T10:00")
     assert "will not be notified about the appointment; please tell them yourself" in page.text
+
+
+@pytest.mark.parametrize(("zone", "label"), [("Etc/UTC", "UTC"), ("Etc/GMT-2", "UTC+2"), ("Europe/London", "Europe/London")])
+def test_the_customers_page_and_mail_name_the_time_zone_alike(env: Env, zone: str, label: str) -> None:
+    shop = Shop(env, per_address=20)
+    shop.people["ana"]["time_zone"] = zone
+    shop.start(complaint("Marta", "ana", mail=MARTA, phone="+44 20 5550 0199"))
+    assert f"Suggest a time for the call (optional) ({label})" in Page(link(shop.mail(MARTA, "received your feedback"))).text
+    shop.ctl("appointment", 1, "--by", "ana", "--at", f"{day(3)} 10:00")
+    assert shop.mail(MARTA, f"10:00 ({label})")
