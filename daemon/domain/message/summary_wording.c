@@ -22,15 +22,24 @@ static const char *const HEADINGS[SUMMARY_SECTION_MAX] = {
 
 Text summary_wording_title(const SummaryCounts *counts, const Language *language, Arena *arena)
 {
+        const char *overdue = phrase_of(language, PHRASES("%n% overdue case", "%n% overdue cases"), counts->overdue);
+        const char *waiting = phrase_of(language, PHRASES("%n% case waiting", "%n% cases waiting"), counts->waiting);
+        const char *reviews =
+                phrase_of(language, PHRASES("%n% response to review", "%n% responses to review"), counts->reviews);
+        if (counts->is_about_team) {
+                overdue = phrase(language, PHRASE("%n% overdue"));
+                waiting = phrase(language, PHRASE("%n% waiting"));
+                reviews = phrase(language, PHRASE("%n% to review"));
+        }
         const struct {
                 int64_t count;
                 const char *words;
         } parts[] = {
-                { counts->overdue, phrase(language, PHRASE("%n% overdue")) },
-                { counts->waiting, phrase(language, PHRASE("%n% waiting")) },
+                { counts->overdue, overdue },
+                { counts->waiting, waiting },
                 { counts->outcomes,
                   phrase_of(language, PHRASES("%n% outcome to check", "%n% outcomes to check"), counts->outcomes) },
-                { counts->reviews, phrase(language, PHRASE("%n% to review")) },
+                { counts->reviews, reviews },
         };
         Text all = TEXT_NONE;
         for (size_t i = 0; i < COUNT_OF(parts); i++) {
@@ -43,9 +52,11 @@ Text summary_wording_title(const SummaryCounts *counts, const Language *language
                                              { "more", part })
                                : part;
         }
+        if (all.data && !counts->is_about_team)
+                return phrase_with(arena, language, PHRASE("You have %work%"), { "work", all });
         if (!all.data)
                 all = text_from(phrase(language, HEADINGS[SUMMARY_SETTLED]));
-        const char *whose = counts->is_about_team ? PHRASE("Your team") : PHRASE("Your day");
+        const char *whose = counts->is_about_team ? PHRASE("Your team") : PHRASE("Your cases");
         return phrase_with(arena, language, PHRASE("%label%: %value%"), { "label", text_from(phrase(language, whose)) },
                            { "value", all });
 }

@@ -87,7 +87,7 @@
         X(DETAILS, "details", "where there is no table: the email address beside a phone number, other scores and the labelled fields") \
         X(LOST, "lost", "set if the outcome is that the customer is lost") \
         X(QUESTIONED, "questioned", "set if the outcome has to be confirmed or corrected") \
-        X(AUTHOR, "author", "the colleague who wrote the note, or closed the case") \
+        X(AUTHOR, "author", "the colleague who wrote the note, closed the case or assigned the task") \
         X(FROM_CUSTOMER, "from_customer", "set if the message passes on something that the customer has sent") \
         X(CUSTOMER_YES, "customer_yes", "set if that confirms the resolution") \
         X(CUSTOMER_NO, "customer_no", "set if that denies it") \

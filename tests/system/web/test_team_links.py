@@ -194,7 +194,7 @@ def test_writer_and_reader_learn_that_a_note_is_hidden(env: Env) -> None:
     room.act("reschedule", "Marta", "--due", "12d", "--note", reason, by="ben")
     room.act("decline", "Marta", "--note", reason, by="ben")
     room.act("assign", "Hans", "--to", "ben", "--note", reason, by="joe")
-    for words in "Rescheduled by Ben", "will not be done: Check the invoice", "Reassigned to you by Joe":
+    for words in "Rescheduled by Ben", "declined this commitment: Check the invoice", "Reassigned to you by Joe":
         [body] = eventually(lambda words=words: room.messages(words), f"the room reads {words!r}")
         assert "Please ask its author" in body, body
     assert not room.messages(NOTE) and not room.messages("no stock")

@@ -230,7 +230,7 @@ int resolve_decline(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         outcome_question(tx, s, event);
         if (s->c.informs_customer)
                 act->customer_warning = DECLINE_WARNING;
-        subject_say(s, PHRASE("Declined by %who%, so it will not be done: %what%"), act->by, with_reason(tx, f, act));
+        subject_say(s, PHRASE("%who% declined this commitment: %what%"), act->by, with_reason(tx, f, act));
         return 0;
 }
 

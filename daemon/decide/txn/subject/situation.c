@@ -71,6 +71,20 @@ static int causing_event_describe(Txn *tx, Subject *s, const Case *c, const Deli
         return MIN_OF(r, 0);
 }
 
+/* Names the colleague who assigned the task that the message is about. Somebody's own commitment has no author. */
+static int task_author_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row)
+{
+        EventRow *found = NULL;
+        const FollowUp *task = row->message == MESSAGE_COMMITMENT ? delivery_follow_up(c, row) : NULL;
+        const int count = task ? store_events_after(tx->store, c->number, task->number - 1, 1, tx->arena, &found) : 0;
+        if (count <= 0 || found->event.kind != EVENT_REFER || text_equal(found->event.by, row->recipient))
+                return MIN_OF(count, 0);
+        const Person *author = roster_person_last(&tx->config->roster, found->event.by, tx->now);
+        if (author)
+                s->occasion.author = author->name;
+        return 0;
+}
+
 static bool should_describe_customer(const Case *c, const Delivery *row)
 {
         const Message m = row->message;
@@ -270,6 +284,8 @@ int occasion_and_next_steps_describe(Txn *tx, Subject *s, const Case *c, const D
         s->next_steps = s->unquoted_next_steps = TEXT_NONE;
         const Person *person = c && c->sequence > 1 && !tx->batch->is_played ? txn_recipient(tx, row) : NULL;
         int r = person ? causing_event_describe(tx, s, c, row) : 0;
+        if (r >= 0 && person)
+                r = task_author_describe(tx, s, c, row);
         if (r >= 0 && c && !tx->batch->is_played) /* A system's message has the history, too. */
                 r = attempt_authors_find(tx, c, &s->occasion.attempts);
         if (r < 0 || !person)
