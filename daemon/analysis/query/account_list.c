@@ -111,13 +111,13 @@ static void account_add_case(AccountScan *scan, const AccountRow *row, const Fac
         const bool is_open = row->state != CASE_CLOSED;
         account->key = f->account;
         account->first_case = account->first_case ?: f->number;
-        if (row->latest_at.us >= account->latest_at.us) {
+        const WallTime latest_at = wall_is_set(row->latest_at) ? row->latest_at : f->asked_at;
+        if (latest_at.us >= account->latest_at.us) {
                 account->latest_case = f->number;
-                account->latest_at = row->latest_at;
+                account->latest_at = latest_at;
         }
         account->open += is_open;
-        const bool is_waiting = row->state == CASE_OPEN && wall_is_set(row->call_by);
-        account->overdue += is_waiting && wall_before(row->call_by, scan->query->filter.now);
+        account->overdue += wall_is_set(row->call_by) && wall_before(row->call_by, scan->query->filter.now);
         if (is_open)
                 owner_add(account, f->owner, scan->arena);
         if (f->value.number > 0 && (is_open || !f->has_own_value))

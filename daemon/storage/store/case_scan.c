@@ -375,13 +375,12 @@ int store_scan_cases(Store *store, const CaseFilter *filter, ScanVisitor visit_k
         return select_visit(store, &s, filter->is_by_value ? &VALUED_CASE_KEY : &CASE_KEY, visit_key, userdata);
 }
 
-#define LATEST_RESPONSE                                                                                      \
-        "coalesce(CASE WHEN responses > 1 THEN (SELECT max(submitted_at) FROM response WHERE case_number = " \
-        "cases.number) END, asked_at)"
+#define LATEST_RESPONSE \
+        "CASE WHEN responses > 1 THEN (SELECT max(submitted_at) FROM response WHERE case_number = cases.number) END"
 /* clang-format off */
 #define ACCOUNT_COLUMNS \
         REVENUE_COLUMNS, { OF(AccountRow, state), .end = CASE_STATE_MAX }, \
-        { AS("CASE WHEN mode = " N_MODE_LIVE " THEN " CALL_BY " END", AccountRow, call_by) }, \
+        { AS("CASE WHEN state = " N_CASE_OPEN " AND mode = " N_MODE_LIVE " THEN " CALL_BY " END", AccountRow, call_by) }, \
         { AS(LATEST_RESPONSE, AccountRow, latest_at) }
 /* clang-format on */
 _Static_assert(offsetof(AccountRow, fact) == 0, "for REVENUE_COLUMNS");
@@ -395,14 +394,16 @@ int store_scan_account_cases(Store *store, const CaseFilter *filter, ScanVisitor
         Select s = { .sql = buffer_in(scratch) };
         CaseFilter with_erased = *filter;
         with_erased.account = 0;
-        select_put(&s, "SELECT {account_row}", &with_erased,
+        select_put(&s, IN_PGSQL("SELECT * FROM (") "SELECT {account_row}", &with_erased,
                    filter->account != 0 || recent_limit_for_unindexed_columns(filter) == WHOLE_TABLE ? ALL_ACCOUNTS
                                                                                                      : 0);
         put_if_nonzero(
                 &s, " AND revenue_group = (SELECT revenue_group FROM cases WHERE account = ? AND account <> 0 LIMIT 1)",
                 filter->account);
-        buffer_put_literal(&s.sql, " AND (account <> 0 OR forgotten_at IS NOT NULL) ORDER BY " NOT_BY(
-                                           "revenue_group") ", asked_at, number");
+        buffer_put_literal(&s.sql, " AND (account <> 0 OR forgotten_at IS NOT NULL)");
+        /* OFFSET makes PostgreSQL finish each row before the sort. Otherwise it would sort the columns that the
+         * subqueries need as well, or walk the index and fetch the cases at random. */
+        buffer_put_literal(&s.sql, IN_PGSQL(" OFFSET 0) AS unsorted") " ORDER BY revenue_group, asked_at, number");
         return select_visit(store, &s, filter->account != 0 ? &ONE_ACCOUNT_ROW : &ACCOUNT_ROW, visit_case, userdata);
 }
 

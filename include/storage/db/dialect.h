@@ -31,6 +31,8 @@ typedef enum Dialect {
  * this column; they are looked up one by one, not joined. */
 #define NOT_BY(column) EITHER(column, "coalesce(" column ")")
 #define AMONG(select) EITHER(" IN (", " = ANY (ARRAY(") select EITHER(")", "))")
+/* For a number that is usually 0, in a long scan. NULL is read as 0, and PostgreSQL sorts and sends it faster. */
+#define MOSTLY_ZERO(column) EITHER(column, "nullif(" column ", 0)")
 #define NEXT_NUMBER(table) "(SELECT coalesce(max(number), 0) + 1 FROM " table ")"
 /* The mark is NULL for any. */
 #define ANY_OR(column, mark) "(" TYPED(mark, "text") " IS NULL OR " column " = " mark ")"

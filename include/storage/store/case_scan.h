@@ -64,8 +64,8 @@ typedef struct CaseKey {
 typedef struct AccountRow {
         Fact fact; /* only what revenue_case_of() reads. It must be the first member. */
         CaseState state;
-        WallTime call_by;
-        WallTime latest_at; /* the submission time of the case's newest response */
+        WallTime call_by;   /* unset unless the case waits for a call */
+        WallTime latest_at; /* the submission time of the case's newest response; unset if it has only one */
         Text customer;      /* `customer` and `has_tasks` are set only if the filter names an account. */
         bool has_tasks;
 } AccountRow;

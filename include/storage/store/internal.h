@@ -78,12 +78,14 @@ extern const Codec outcome_codec; /* reads an Outcome; OUTCOME_MAX: none */
         "(SELECT CAST(" MEMBER("detail", "amount") " AS double precision)" SINCE_RECOVERY " AND (" NOT_BY("kind") \
         " = " N_EVENT_CLOSE " OR " MEMBER("detail", "amount") " IS NOT NULL) ORDER BY sequence DESC LIMIT 1)"
 /* The columns of a Fact that revenue_case_of() reads, in two parts: those that a whole Fact has in this form too, and the rest.
- * For a case that was neither lost nor reopened, the index case_group has all that they need. */
+ * For a case that was neither lost nor reopened, the index case_group has all that they need. The keys of that index come
+ * first, where PostgreSQL's sort finds them at a fixed offset. */
 #define VALUE_COLUMNS                                                                                                   \
-        { OF(Fact, number) }, { OF(Fact, revenue_group) }, { OF(Fact, account) }, { OF(Fact, owner) }, { OF(Fact, asked_at) }, \
-        { CODED(outcome_codec, "outcome", Fact, outcome) }, { OF(Fact, customer_view), .end = CUSTOMER_VIEW_MAX },       \
+        { OF(Fact, number) }, { OF(Fact, revenue_group) }, { OF(Fact, asked_at) }, { OF(Fact, account) }, { OF(Fact, owner) }, \
+        { CODED(outcome_codec, "outcome", Fact, outcome) },                                                             \
+        { AS(MOSTLY_ZERO("customer_view"), Fact, customer_view), .end = CUSTOMER_VIEW_MAX },                            \
         { OF(Fact, value) }, { OF(Fact, amount) }, { OF(Fact, forgotten_at) }, { OF(Fact, erasure_value) },             \
-        { AS("value_repeats", Fact, mark), .end = MARK_MAX },                                                           \
+        { AS(MOSTLY_ZERO("value_repeats"), Fact, mark), .end = MARK_MAX },                                              \
         { AS("CASE WHEN outcome = 'lost' OR (" MAY_BE_REOPENED ") THEN (SELECT at" SINCE_RECOVERY " ORDER BY sequence LIMIT 1) END", Fact, lost_at) }, \
         { AS("CASE WHEN " MAY_BE_REOPENED " THEN " LOST_AMOUNT " END", Fact, lost_amount) }
 #define REVENUE_COLUMNS                                                                                          \
