@@ -38,6 +38,28 @@ async function faults(page, url, colorScheme) {
   return found;
 }
 
+// A table must not scroll sideways on a phone, nor break a short name where there is room for it.
+async function tableFaults(page, url) {
+  const found = [];
+  await page.goto(url);
+  await page.evaluate(() => document.querySelectorAll("details:not(.menu)").forEach(e => { e.open = true; }));
+  for (const width of [390, 1280]) {
+    await page.setViewportSize({ width, height: 780 });
+    found.push(...await page.evaluate(() => {
+      const isCutOff = table => table.offsetWidth > table.parentElement.clientWidth + 1;
+      const lines = cell => {
+        const range = document.createRange();
+        range.selectNodeContents(cell.firstElementChild ?? cell);
+        return range.getClientRects().length;
+      };
+      const tables = [...document.querySelectorAll("table")].filter(isCutOff);
+      const names = [...document.querySelectorAll(".groups tbody th")].filter(th => th.innerText.length <= 10 && lines(th) > 1);
+      return [...tables, ...names].map(e => `cut off or broken at ${innerWidth} pixels: ${e.innerText.slice(0, 60)}`);
+    }));
+  }
+  return found;
+}
+
 // Tab, space and enter, as whoever cannot point does it.
 async function byKeyboard(page, wanted, limit = 40) {
   for (let i = 0; i < limit; i++) {
@@ -102,6 +124,8 @@ async function sheets(browser, url) {
     for (const url of input.pages)
       for (const scheme of ["light", "dark"])
         for (const fault of await faults(page, url, scheme)) (result.faults[`${url} ${scheme}`] ??= []).push(fault);
+    for (const url of input.tables ?? [])
+      for (const fault of await tableFaults(page, url)) (result.faults[url] ??= []).push(fault);
     for (const url of input.printed ?? []) (result.sheets ??= []).push(await sheets(browser, url));
     result.story = input.case && await story(browser);
     console.log(JSON.stringify(result));

@@ -873,6 +873,7 @@ static const BehaviourChange LAYOUT = { "0.5.0", .text = "mail and chat show the
 static const BehaviourChange JOINING = { "0.6.0", .applies = complaint_is_joined_by_other_id, .text = "a response joins the same person's complaint by phone, so later case numbers differ" };
 static const BehaviourChange OVERDUE = { "0.6.0", .text = "a passed deadline is marked as overdue" };
 static const BehaviourChange PROGRESS = { "0.7.0", .text = "a summary says whether a call was tried and who had no chance, and an overdue resolution names the day" };
+static const BehaviourChange FIGURES = { "0.7.0", .text = "reports and digests count a loss in its own period and everyone who was asked, spell out times, and name no top topic for one mention" };
 static const BehaviourChange PRESENTATION = { "0.6.0", .text = "comments, scores, a chat's summary and a room's times are shown differently" };
 static const BehaviourChange WORDING = { CLOSEDLOOP_VERSION, .text = "the built-in wording is different" };
 /* clang-format on */
@@ -1165,6 +1166,32 @@ static Text without_progress_words(World *w, Text said, Arena *arena)
         return without_phrase(w, said, "", "%time% today", TEXT(""), arena);
 }
 
+/* Returns the phrase in the language of the last message, without its values. */
+static Text phrase_words(World *w, const char *english, Arena *arena)
+{
+        const Text recipient = w->told_count > 0 ? w->told[w->last_expected].recipient : TEXT_NONE;
+        const Person *reader = roster_person_last(&w->stage.config->roster, recipient, w->stage.now);
+        return phrase_with(arena, reader ? language_find(reader->language) : NULL, english, { "hours", TEXT("") },
+                           { "minutes", TEXT("") }, { "topic", TEXT("") });
+}
+
+/* Returns whether the quote is from a part of a report or digest that FIGURES has changed. */
+static bool quotes_changed_figure(World *w, Text quote, Text said, Arena *arena)
+{
+        static const char *const PARTS[] = { "revenue lost",       "Revenue lost",
+                                             "Top topic: %topic%", "Mentioned in 1 of",
+                                             "Marked resolved",    "Asked to confirm",
+                                             "Did not reply",      "(n = " };
+        static const char *const TIMES[] = { "%hours% h", "%minutes% min" };
+        for (size_t i = 0; i < COUNT_OF(PARTS); i++)
+                if (contains(quote, phrase_words(w, PARTS[i], arena)))
+                        return true;
+        for (size_t i = 0; i < COUNT_OF(TIMES) && contains(said, phrase_words(w, "Example case", arena)); i++)
+                if (contains(quote, phrase_words(w, TIMES[i], arena)))
+                        return true;
+        return false;
+}
+
 const BehaviourChange *outdated_quote(World *w, Text quote, Text said)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
@@ -1178,6 +1205,8 @@ const BehaviourChange *outdated_quote(World *w, Text quote, Text said)
                 /* A quote from a customer's response is not built-in wording. */
                 if (contains(w->records[i].value, quote))
                         return w->divergence;
+        if (scenario_predates_change(w, &FIGURES) && quotes_changed_figure(w, quote, said, arena))
+                return &FIGURES;
         return scenario_predates_change(w, &WORDING) && said.data && quote_matches_former_wording(quote, said, arena)
                        ? &WORDING
                        : w->divergence;

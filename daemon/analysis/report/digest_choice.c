@@ -158,6 +158,10 @@ static void voice_offer(const Digesting *g, Voices *voices, const Fact *f)
         double in_time, second = 0;
         const bool has_second = voices == &g->won && fact_value(f, FIGURE_SECOND_SCORE, g->now, &second);
         const bool is_in_time = voices == &g->won && fact_value(f, FIGURE_IN_TIME, g->now, &in_time) && in_time > 0;
+        double waited;
+        const bool has_wait = voices == &g->won && fact_value(f, FIGURE_WAIT, g->now, &waited);
+        if (!has_wait) /* it had no deadline */
+                waited = (double)wall_since(f->reached_at, f->asked_at).us / (double)SPAN_SECOND.us;
         const Voice v = { f->number,
                           is_in_time,
                           f->amount.is_known ? f->amount.number : f->value.number,
@@ -165,6 +169,8 @@ static void voice_offer(const Digesting *g, Voices *voices, const Fact *f)
                           f->reached_at,
                           f->closed_at,
                           { .number = second, .is_known = has_second },
+                          .waited_seconds = waited,
+                          .is_met_by_appointment = has_wait && fact_is_met_by_appointment(f),
                           .may_quote = f->outcome != OUTCOME_MAX && number_set_has(&g->consents, f->number) };
         size_t i = voices->count;
         for (; i > 0 && voice_order(&v, &voices->items[i - 1]) < 0; i--)
@@ -216,7 +222,20 @@ static void words_take(const Digesting *g, const Deeds *deeds, Voice *v, Arena *
                 v->ending = quote_of(g, &mask, deeds->close->note, scratch);
 }
 
-/* Of a case that was opened again, since then. */
+/* Returns who made the earliest contact at or after `since`; absent if nobody did. */
+static Text caller_since(const Deeds *deeds, WallTime since)
+{
+        const CaseEvent *first = NULL;
+        for (size_t i = deeds->act_count; i-- > 0;) {
+                const CaseEvent *e = &deeds->acts[i].event;
+                if (e->kind != EVENT_CONTACT || wall_before(case_event_done_at(e), since))
+                        continue;
+                if (!first || wall_before(case_event_done_at(e), case_event_done_at(first)))
+                        first = e;
+        }
+        return first ? first->by : TEXT_NONE;
+}
+
 static int voice_read(const Digesting *g, Voice *v)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
@@ -227,15 +246,8 @@ static int voice_read(const Digesting *g, Voice *v)
                 r = deeds_load(g->session, &c, g->now, scratch, &deeds);
         if (r < 0)
                 return r;
-        for (size_t i = deeds.act_count; i-- > 0;) {
-                const CaseEvent *e = &deeds.acts[i].event;
-                if (e->kind != EVENT_CONTACT || wall_before(case_event_done_at(e), c.submitted_at) ||
-                    (v->caller.data && !wall_before(case_event_done_at(e), v->reached_at)))
-                        continue;
-                v->caller = arena_text(g->arena, e->by);
-                v->asked_at = c.submitted_at;
-                v->reached_at = case_event_done_at(e);
-        }
+        v->first_caller = arena_text(g->arena, caller_since(&deeds, v->reached_at));
+        v->caller = arena_text(g->arena, caller_since(&deeds, c.submitted_at));
         v->is_forgotten = case_is_forgotten(&c);
         v->access = access_decide(&g->principal, OPERATION_READ_CASES, &c);
         v->may_quote = false;

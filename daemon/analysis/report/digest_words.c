@@ -20,6 +20,7 @@ enum {
         NAMES_MAX = 8,        /* of a list, in the mail */
         IMPROVEMENTS_MAX = 3, /* likewise */
         NAME_CHARACTERS = 40,
+        TOPIC_MENTIONS_MIN = 2,    /* of the top topic */
         WELL_PERCENT = 90,         /* reached in time */
         NO_COMPLAINT_PERCENT = 20, /* of a rule's closed cases are many */
         UNANSWERED = 3,            /* digests in a row ... */
@@ -138,14 +139,47 @@ static Text figure_text(const Digesting *g, const Figures *figures, FigureId id)
 static const char *const BEFORE[DIGEST_KIND_MAX] = { PHRASE("previous week: %figure%"), PHRASE("previous month: %figure%"),
                                                      PHRASE("previous year: %figure%") };
 
-static void number_write(const Digesting *g, const char *key, Text name, Text text, Text before, bool is_number,
-                         Text url)
+typedef struct DigestNumber {
+        const char *key;
+        Text name, text, before, url;
+        Text counts, counts_before; /* behind a percentage */
+        bool is_number;
+} DigestNumber;
+
+/* "previous week: 85%". Absent if there is nothing to compare with. */
+static Text before_text(const Digesting *g, Text figure)
 {
         const bool has_before = g->digest.kind != DIGEST_FIRST || g->tables[1].all.cases > 0;
-        json_object(
-                g->json, J_WORD("key", key), J_TEXT("name", name), J_TEXT("text", text), J_BOOL("is_number", is_number),
-                J_TEXT("url", url),
-                J_TEXT("before", has_before ? say_with(g, BEFORE[g->digest.kind], { "figure", before }) : TEXT_NONE));
+        return has_before && figure.data ? say_with(g, BEFORE[g->digest.kind], { "figure", figure }) : TEXT_NONE;
+}
+
+static void number_write(const Digesting *g, DigestNumber number)
+{
+        json_object(g->json, J_WORD("key", number.key), J_TEXT("name", number.name), J_TEXT("text", number.text),
+                    J_BOOL("is_number", number.is_number), J_TEXT("url", number.url),
+                    J_TEXT("before", before_text(g, number.before)), J_TEXT("counts", number.counts),
+                    J_TEXT("counts_before", number.counts_before),
+                    J_TEXT("before_in_counts", before_text(g, number.counts_before)));
+}
+
+static Text counts_text(const Digesting *g, const Figures *figures, FigureId id)
+{
+        return figure_counts(&figures->of[id], FIGURE_KINDS[id].quantity, &g->notation, g->arena);
+}
+
+static void figure_number_write(const Digesting *g, FigureId id)
+{
+        const Figures *now = &g->tables[0].all, *before = &g->tables[1].all;
+        number_write(g, (DigestNumber){
+                .key = FIGURE_KINDS[id == FIGURE_LOST_IN_PERIOD ? FIGURE_LOST : id].key, /* its published key in a digest */
+                .name = say(g, FIGURE_KINDS[id].title),
+                .text = figure_text(g, now, id),
+                .before = figure_text(g, before, id),
+                .url = figure_url(g, 0, now, id),
+                .counts = counts_text(g, now, id),
+                .counts_before = counts_text(g, before, id),
+                .is_number = now->of[id].is_enough && isfinite(now->of[id].estimate.value),
+        });
 }
 
 /* The most costly first, or where no cost is known the most frequent; as far as there is enough to say it. */
@@ -171,8 +205,14 @@ static void cause_number_write(const Digesting *g, const Figures *cause)
         for (size_t i = 0; i < before.count; i++)
                 if (text_equal(before.items[i].name, cause->name))
                         cases = before.items[i].cases;
-        number_write(g, "cause", say_with(g, PHRASE("cases about %cause%"), { "cause", cause_text(g, cause->name) }),
-                     count_text(g, cause->cases), count_text(g, cases), true, cases_url(g, 0, "cases", cause->name));
+        number_write(g, (DigestNumber){
+                .key = "cause",
+                .name = say_with(g, PHRASE("cases about %cause%"), { "cause", cause_text(g, cause->name) }),
+                .text = count_text(g, cause->cases),
+                .before = count_text(g, cases),
+                .url = cases_url(g, 0, "cases", cause->name),
+                .is_number = true,
+        });
 }
 
 static void numbers_write(const Digesting *g)
@@ -180,12 +220,12 @@ static void numbers_write(const Digesting *g)
         static const FigureId OF_ROLE[ROLE_MAX][NUMBERS] = {
                 [ROLE_DIRECTOR] = { FIGURE_IN_TIME, FIGURE_RECOVERY, FIGURE_KEPT },
                 [ROLE_MANAGER] = { FIGURE_IN_TIME, FIGURE_WORKING_WAIT, FIGURE_RECOVERY },
-                [ROLE_FINANCE] = { FIGURE_KEPT, FIGURE_AT_RISK, FIGURE_LOST },
+                [ROLE_FINANCE] = { FIGURE_KEPT, FIGURE_AT_RISK, FIGURE_LOST_IN_PERIOD },
                 [ROLE_OPERATIONS] = { FIGURE_IN_TIME, FIGURE_RECOVERY, FIGURE_COST },
                 [ROLE_SERVICE] = { FIGURE_IN_TIME, FIGURE_WAIT, FIGURE_WORKING_WAIT },
                 [ROLE_PROGRAMME] = { FIGURE_IN_TIME, FIGURE_WAIT, FIGURE_RECOVERY },
         };
-        const Figures *now = &g->tables[0].all, *before = &g->tables[1].all;
+        const Figures *now = &g->tables[0].all;
         const FigureGroups causes = causes_of(g);
         json_field_open(g->json, "numbers", '[');
         for (size_t i = 0; i < NUMBERS; i++) {
@@ -195,10 +235,7 @@ static void numbers_write(const Digesting *g)
                 if (g->role == ROLE_OPERATIONS && i < causes.count)
                         cause_number_write(g, &causes.items[i]);
                 else
-                        number_write(g, FIGURE_KINDS[id].key, say(g, FIGURE_KINDS[id].title), figure_text(g, now, id),
-                                     figure_text(g, before, id),
-                                     now->of[id].is_enough && isfinite(now->of[id].estimate.value),
-                                     figure_url(g, 0, now, id));
+                        figure_number_write(g, id);
         }
         json_close(g->json, ']');
 }
@@ -208,7 +245,8 @@ static void bar_write(const Digesting *g, Text name, const Figures *figures, Fig
         const int64_t percent = (int64_t)fmin(100, fmax(0, 100 * figures->of[id].estimate.value / whole + 0.5));
         if (figures->of[id].is_enough)
                 json_object(g->json, J_TEXT("name", name), J_TEXT("text", figure_text(g, figures, id)),
-                            J_INTEGER("percent", percent), J_INTEGER("rest", 100 - percent), J_TEXT("url", url));
+                            J_INTEGER("percent", percent), J_INTEGER("rest", 100 - percent), J_TEXT("url", url),
+                            J_TEXT("counts", counts_text(g, figures, id)));
 }
 
 /* Two periods are in the numbers already. */
@@ -261,7 +299,8 @@ static int customer_text(const Digesting *g, const Voice *v, Text *ret)
 static bool leads_with_topic(const Digesting *g)
 {
         const Voice *first = g->unhappy.count > 0 ? g->unhappy.items : g->won.items;
-        return g->topics.count > 0 && g->topics.items[0].count > 0 && !(first->may_quote && first->words.data);
+        const bool has_top_topic = g->topics.count > 0 && g->topics.items[0].count >= TOPIC_MENTIONS_MIN;
+        return has_top_topic && !(first->may_quote && first->words.data);
 }
 
 static void topic_write(const Digesting *g)
@@ -369,15 +408,17 @@ static Text colleague_text(const Digesting *g, Text id)
 
 static int story_write(const Digesting *g, const Voice *v)
 {
-        Text customer = TEXT_NONE, caller = v->is_in_time ? colleague_text(g, v->caller) : TEXT_NONE;
+        Text customer = TEXT_NONE, caller = v->is_in_time ? colleague_text(g, v->first_caller) : TEXT_NONE;
         int r = customer_text(g, v, &customer);
-        const double waited = (double)MAX_OF(wall_since(v->reached_at, v->asked_at).us, SPAN_MINUTE.us) / 1e6;
         const Text story = say_with(
-                g, PHRASE("%customer% responded on %day%. %who% contacted them %time% later, and the case was closed as recovered on %end%."),
+                g,
+                v->is_met_by_appointment
+                        ? PHRASE("%customer% responded on %day%, and an appointment was agreed %time% later. %who% contacted them on %contact%, and the case was closed as recovered on %end%.")
+                        : PHRASE("%customer% responded on %day%. %who% contacted them %time% later, and the case was closed as recovered on %end%."),
                 { "customer", customer }, { "day", day_text(g, v->asked_at) },
                 { "who", caller.data ? caller : say(g, PHRASE("A colleague")) },
-                { "time", quantity_text(QUANTITY_SECONDS, waited, &g->notation, g->arena) },
-                { "end", day_text(g, v->closed_at) });
+                { "time", quantity_duration_words(fmax(v->waited_seconds, 60), &g->notation, g->arena) },
+                { "contact", day_text(g, v->reached_at) }, { "end", day_text(g, v->closed_at) });
         const Text cause = v->cause.data ? say_with(g, PHRASE("Cause: %cause%."), { "cause", cause_text(g, v->cause) })
                                          : TEXT_NONE;
         const Text note =
@@ -499,25 +540,32 @@ static void resolution_write(const Digesting *g)
                                     cases_url(g, 0, all->unresolved > 0 ? "unresolved" : "resolutions-missed", TEXT_NONE) });
 }
 
+/* What can be said if the period's losses are hidden. */
+static Text hidden_loss_text(const Digesting *g, const Figures *all)
+{
+        const Figure *earlier = &all->of[FIGURE_LOST_EARLIER];
+        const Text hidden = say(g, PHRASE("Revenue was lost in this period, but there are too few cases to show the amount."));
+        if (earlier->moments.n == 0 || !earlier->is_enough)
+                return hidden;
+        return both(g, hidden, " ", say_with(g, PHRASE("It includes %amount% from earlier cases."),
+                                             { "amount", figure_text(g, all, FIGURE_LOST_EARLIER) }));
+}
+
 /* The losses that the reader's three numbers do not show. */
 static void losses_write(const Digesting *g)
 {
         const Figures *all = &g->tables[0].all;
-        const Figure *lost = &all->of[FIGURE_LOST];
-        Text own = TEXT_NONE, earlier = TEXT_NONE, unvalued = TEXT_NONE;
-        if (lost->moments.sum > 0 && !lost->is_enough)
-                own = say(g, PHRASE("Revenue was lost in this period, but there are too few cases to show the amount."));
-        else if (lost->moments.sum > 0 && g->role != ROLE_FINANCE)
-                own = say_with(g, PHRASE("%amount% from cases opened in this period."), { "amount", figure_text(g, all, FIGURE_LOST) });
-        if (all->of[FIGURE_LOST_EARLIER].moments.n > 0)
-                earlier = say_with(g, PHRASE("%amount% from cases opened before this period."),
-                                   { "amount", figure_text(g, all, FIGURE_LOST_EARLIER) });
+        const Figure *lost = &all->of[FIGURE_LOST_IN_PERIOD];
+        Text amount = TEXT_NONE, unvalued = TEXT_NONE;
+        if (lost->moments.n > 0 && !lost->is_enough)
+                amount = hidden_loss_text(g, all);
+        else if (lost->moments.n > 0 && g->role != ROLE_FINANCE)
+                amount = say_with(g, PHRASE("%amount% was lost in this period."), { "amount", figure_text(g, all, FIGURE_LOST_IN_PERIOD) });
         if (all->unvalued_losses > 0)
                 unvalued = say_count(g, PHRASES("%n% lost case has no known value and isn't included.",
                                                 "%n% lost cases have no known value and aren't included."), all->unvalued_losses);
-        note_write(g, (DigestNote){ PHRASE("Revenue lost"), both(g, both(g, own, " ", earlier), " ", unvalued), .kind = "loss", .actions = {
-                { PHRASE("View lost cases"), own.data ? figure_url(g, 0, all, FIGURE_LOST) : TEXT_NONE },
-                { PHRASE("View earlier cases"), figure_url(g, 0, all, FIGURE_LOST_EARLIER) } } });
+        note_write(g, (DigestNote){ PHRASE("Revenue lost"), both(g, amount, " ", unvalued), .kind = "loss", .actions = {
+                { PHRASE("View lost cases"), amount.data ? figure_url(g, 0, all, FIGURE_LOST_IN_PERIOD) : TEXT_NONE } } });
 }
 
 static Text overdue_text(const Digesting *g, const Improvement *m)
@@ -716,7 +764,7 @@ static Text aside_text(const Digesting *g, const Figures *all)
         return both(g, both(g, g->added, " ", untold), " ", delayed);
 }
 
-/* "NPS +20, CSAT 81 % (n = 60; week before: NPS +15, CSAT 80 %) - Whole company: NPS +31, CSAT 84 %" */
+/* "NPS +20 (60 responses); previous week: NPS +15 (55 responses) - Whole company: NPS +31 (410 responses)" */
 static Text scores_text(const Digesting *g)
 {
         const ScoreLine *own = &g->scores;
@@ -726,8 +774,7 @@ static Text scores_text(const Digesting *g)
                 return company;
         const Text before =
                 own->previous.data ? say_with(g, BEFORE[g->digest.kind], { "figure", own->previous }) : TEXT_NONE;
-        const Text details = both(g, count_text(g, own->responses), "; ", before);
-        return both(g, arena_join(g->arena, own->current, TEXT(" (n = "), details, TEXT(")")), " \u00b7 ", company);
+        return both(g, both(g, own->current, "; ", before), " \u00b7 ", company);
 }
 
 static void head_write(const Digesting *g, bool is_incomplete)

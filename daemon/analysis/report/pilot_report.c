@@ -77,7 +77,8 @@ static void estimate_write(const PilotSheet *s, const char *key, Quantity quanti
                              J_TEXT("range", difference_text(s, quantity, e.low, e.high)));
         else
                 json_members(s->w, J_TEXT("text", amount_text(s, quantity, e.value)),
-                             J_TEXT("range", quantity_range(quantity, e.low, e.high, &s->notation, s->arena)));
+                             J_TEXT("range", quantity_range(quantity, e.low, e.high, &s->notation, s->arena)),
+                             J_TEXT("counts", quantity_counts(quantity, e.value, e.n, &s->notation, s->arena)));
         json_close(s->w, '}');
 }
 
@@ -86,6 +87,7 @@ static void amount_write(const PilotSheet *s, const char *key, Quantity quantity
         json_field_open(s->w, key, '{');
         json_members(s->w, J_INTEGER("n", n), J_TEXT("text", amount_text(s, quantity, value)));
         json_field_number(s->w, "value", value);
+        json_field_text(s->w, "counts", quantity_counts(quantity, value, n, &s->notation, s->arena));
         json_close(s->w, '}');
 }
 
@@ -125,7 +127,7 @@ static void method_notes_write(const PilotSheet *s)
         const PilotReturn *r = &s->pilot.roi;
         json_field_open(s->w, "method", '[');
         json_put_text(s->w, WORDS(s, PHRASE("The difference is the change in the live units minus the change in the control units over the same days. This assumes that both would have changed in the same way without the pilot.")));
-        json_put_text(s->w, WORDS(s, PHRASE("Ranges are 95%% confidence intervals, valid if the decision date was fixed in advance. They cover random variation among customers, not events that affected only one unit.")));
+        json_put_text(s->w, SAY(s, PHRASE("Ranges are 95%% confidence intervals, valid if the decision date was fixed in advance. They cover random variation among customers, not events that affected only one unit."), { 0 }));
         if (!isnan(r->gain.value))
                 json_put_text(s->w, SAY(s, PHRASE("The gain is the difference in retention, multiplied by the value of %n% customers (%value%) and a margin of %margin%. This assumes that large and small customers respond in the same way, and that customers are not just leaving later. Later years are not counted."),
                                         { "value", amount_text(s, QUANTITY_MONEY, r->value) }, { "n", count_text(s, r->customers) },

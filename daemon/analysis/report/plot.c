@@ -72,6 +72,7 @@ void plot_write(JsonWriter *w, const Plot *plot, const Notation *notation)
                 json_field_number(w, "value", p.value);
                 json_field_number(w, "low", p.low);
                 json_field_number(w, "high", p.high);
+                json_field_text(w, "counts", quantity_counts(plot->quantity, p.value, p.n, notation, words));
                 json_close(w, '}');
         }
         json_close(w, ']');

@@ -76,6 +76,12 @@ static Text value_text(const ScoreReport *p, Quantity quantity, double value)
         return quantity_text(quantity, value, &p->request->notation, p->request->arena);
 }
 
+/* Absent unless the score is a percentage. */
+static Text counts_text(const ScoreReport *p, ScoreKind kind, Estimate e)
+{
+        return quantity_counts(KINDS[kind].quantity, e.value, e.n, &p->request->notation, p->request->arena);
+}
+
 static const char *json_key_join(const ScoreReport *p, const char *stem, const char *suffix)
 {
         return arena_textf(p->request->arena, "%s%s", stem, suffix).data;
@@ -188,7 +194,9 @@ static void cards_write(const ScoreReport *p)
                                     J_TEXT("range", quantity_range(quantity, now.low, now.high, &p->request->notation,
                                                                    p->request->arena)),
                                     J_TEXT("before", value_text(p, quantity, then.value)),
-                                    J_WORD("trend", isnan(then.value) ? NULL : estimate_trend(then, now)));
+                                    J_WORD("trend", isnan(then.value) ? NULL : estimate_trend(then, now)),
+                                    J_TEXT("counts", counts_text(p, kind, now)),
+                                    J_TEXT("counts_before", counts_text(p, kind, then)));
         }
         json_close(w, ']');
 }
@@ -233,6 +241,9 @@ int scores_write(const ReportRequest *request, const ScoreSelection *selection)
                 json_field_text(w, "name", name);
                 group_write(&p, group);
                 json_field_text(w, "scope", report_scope_url_parameter(by, name, arena));
+                const Estimate csat = score_estimate_compute(&p, &group->current, SCORE_CSAT);
+                json_field_number(w, "csat_satisfied",
+                                  round(csat.value * (double)csat.n / 100)); /* the last CSV column */
                 json_close(w, '}');
         }
         json_close(w, ']');
@@ -247,11 +258,18 @@ int scores_write(const ReportRequest *request, const ScoreSelection *selection)
 
 static Text score_line_format(const ScoreReport *p, const ScoreCounts *counts)
 {
-        Buffer b = buffer_in(p->request->arena);
+        const ReportRequest *request = p->request;
+        Buffer b = buffer_in(request->arena);
         for (ScoreKind kind = 0; kind < SCORE_KIND_MAX; kind++) {
-                const Text value = value_text(p, KINDS[kind].quantity, score_estimate_compute(p, counts, kind).value);
-                if (value.data)
-                        buffer_putf(&b, "%s%s " TEXT_F, b.len > 0 ? ", " : "", KINDS[kind].title, TEXT_ARG(value));
+                const Estimate e = score_estimate_compute(p, counts, kind);
+                if (isnan(e.value))
+                        continue;
+                Text basis = counts_text(p, kind, e);
+                if (!basis.data)
+                        basis = localize_count(PHRASES("%n% response", "%n% responses"), e.n,
+                                               request->notation.language, request->arena);
+                buffer_putf(&b, "%s%s " TEXT_F " (" TEXT_F ")", b.len > 0 ? ", " : "", KINDS[kind].title,
+                            TEXT_ARG(value_text(p, KINDS[kind].quantity, e.value)), TEXT_ARG(basis));
         }
         return b.len > 0 ? buffer_text(&b) : TEXT_NONE;
 }
@@ -262,7 +280,6 @@ int scores_line(const ReportRequest *request, const ScoreSelection *selection, S
         const ScoreGroup *total = &p.table.total;
         const int r = table_load(&p);
         if (r >= 0)
-                *ret = (ScoreLine){ score_line_format(&p, &total->current), score_line_format(&p, &total->previous),
-                                    total->current.responses };
+                *ret = (ScoreLine){ score_line_format(&p, &total->current), score_line_format(&p, &total->previous) };
         return r;
 }

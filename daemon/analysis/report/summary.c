@@ -178,14 +178,15 @@ Text summary_cause_coverage(const Figures *all, FigureGroups causes, const Notat
                 return TEXT_NONE;
         const Figure *cost = &all->of[FIGURE_COST], *unexplained = &rest->of[FIGURE_COST];
         const bool has_cost = cost->is_enough && unexplained->is_enough && cost->moments.sum > 0;
-        const double share = has_cost ? 1 - unexplained->moments.sum / cost->moments.sum : NAN;
+        const double explained = cost->moments.sum - unexplained->moments.sum;
         return phrase_with(arena, notation->language,
-                           has_cost ? PHRASE("Causes are known for %n% of %all% cases, and for %share% of the revenue "
-                                             "lost or at risk.")
+                           has_cost ? PHRASE("Causes are known for %n% of %all% cases, and for %amount% of the %total% "
+                                             "lost or at risk in these cases.")
                                     : PHRASE("Causes are known for %n% of %all% cases."),
                            { "n", quantity_text(QUANTITY_COUNT, (double)(all->cases - rest->cases), notation, arena) },
                            { "all", quantity_text(QUANTITY_COUNT, (double)all->cases, notation, arena) },
-                           { "share", quantity_text(QUANTITY_SHARE, share, notation, arena) });
+                           { "amount", quantity_text(QUANTITY_MONEY, explained, notation, arena) },
+                           { "total", quantity_text(QUANTITY_MONEY, cost->moments.sum, notation, arena) });
 }
 
 static void summary_members_write(const Reporting *p, FigureGroups causes, const Figures *no_cause)

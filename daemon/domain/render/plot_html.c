@@ -138,7 +138,9 @@ static void row_put(const Drawing *d, const JsonValue *point)
         else
                 member_text_put(d, "<td class=\"n\">", point, "text", "</td>");
         member_text_put(d, "<td class=\"n soft wide\">", point, "range", "</td><td class=\"n soft\">");
-        if (member_number(point, "n") > 0)
+        if (json_text(json_get(point, TEXT("counts"))).data)
+                member_text_put(d, "<bdi>", point, "counts", "</bdi>");
+        else if (member_number(point, "n") > 0)
                 buffer_putf(d->b, "n = %.0f", member_number(point, "n"));
         buffer_put_literal(d->b, "</td></tr>\n");
 }

@@ -68,7 +68,7 @@ static const ExportColumn REPORT[] = {
         { PHRASE("Waiting"), "waiting", CELL_WHOLE },
         { PHRASE("Overdue"), "overdue", CELL_WHOLE },
         { PHRASE("Contacted on time"), "in_time.value", CELL_PERCENT },
-        { PHRASE("on time, without our delays"), "in_time_own.value", CELL_PERCENT },
+        { PHRASE("on time, excluding system delays"), "in_time_own.value", CELL_PERCENT },
         { PHRASE("to the first contact"), "wait.value", CELL_HOURS },
         { PHRASE("working time to the contact"), "working_wait.value", CELL_HOURS },
         { PHRASE("recovered"), "recovery.value", CELL_PERCENT },
@@ -89,6 +89,7 @@ static const ExportColumn REPORT[] = {
         { PHRASE("Missed resolution deadlines"), "resolutions_missed", CELL_WHOLE },
         { PHRASE("revenue lost"), "lost.value", CELL_WHOLE },
         { PHRASE("revenue lost in earlier cases"), "lost_earlier.value", CELL_WHOLE },
+        { PHRASE("revenue lost in the period"), "lost_in_period.value", CELL_WHOLE },
         { 0 },
 };
 static const ExportColumn SCORES[] = {
@@ -160,10 +161,11 @@ bool table_export(Buffer *out, const char *page, Text table, const JsonValue *da
         return true;
 }
 
-/* Writes the headings if prefix is present (even if empty), otherwise the row's values. The members "text" and
- * "range" are left out, because they only repeat numbers. */
+/* Writes the headings if prefix is present (even if empty), otherwise the row's values. The members "text",
+ * "range" and "counts" are left out, because they only repeat numbers. */
 static void raw_headings_or_cells_put(Spreadsheet *s, const JsonValue *first, const JsonValue *row, Text prefix)
 {
+        static const char *const SENTENCES[] = { "text", "range", "counts" };
         Arena *arena = s->out->arena;
         for (JsonWalk walk = json_walk(first); json_next(&walk);) {
                 const JsonValue *value = json_get(row, walk.key);
@@ -172,7 +174,7 @@ static void raw_headings_or_cells_put(Spreadsheet *s, const JsonValue *first, co
                         raw_headings_or_cells_put(s, walk.value, value,
                                                   prefix.data ? arena_join(arena, prefix, walk.key, TEXT("."))
                                                               : prefix);
-                else if (text_is(walk.key, "text") || text_is(walk.key, "range"))
+                else if (text_is_one_of(walk.key, SENTENCES))
                         continue;
                 else if (prefix.data)
                         spreadsheet_put_unquoted_cell(s, arena_join(arena, prefix, walk.key, TEXT("")));

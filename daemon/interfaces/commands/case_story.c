@@ -288,6 +288,13 @@ static void steps_write(const Tale *tale, JsonWriter *w)
         json_field_integer(w, "left_out", left_out);
 }
 
+static const char *number_title(const Tale *tale, FigureId id)
+{
+        if (id == FIGURE_WAIT && fact_is_met_by_appointment(&tale->fact))
+                return PHRASE("time to agree an appointment");
+        return FIGURE_KINDS[id == FIGURE_LOST ? FIGURE_LOST_IN_PERIOD : id].title; /* a single case has no period */
+}
+
 /* What this case adds to the report. */
 static void numbers_write(const Tale *tale, JsonWriter *w)
 {
@@ -301,7 +308,7 @@ static void numbers_write(const Tale *tale, JsonWriter *w)
                                                       : !fact_value(&tale->fact, SHOWN[i], t->now, &value)) ||
                     (SHOWN[i] == FIGURE_WAIT && !wall_is_set(tale->fact.reached_at)))
                         continue;
-                json_object(w, J_WORD("key", kind->key), J_WORD("title", phrase(t->eyes.language, kind->title)),
+                json_object(w, J_WORD("key", kind->key), J_WORD("title", phrase(t->eyes.language, number_title(tale, SHOWN[i]))),
                             J_TEXT("text", quantity_text(kind->quantity, value, &t->notation, t->q->arena)));
         }
         json_close(w, ']');

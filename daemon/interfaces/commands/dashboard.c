@@ -195,6 +195,15 @@ static int account_breakdown_is_available(const Dashboard *d)
         return store_case_exists(d->request->store, &filter);
 }
 
+/* Returns what the period's cases have lost since its end, or NAN if that is hidden. No other tile would show it. */
+static double revenue_lost_later(const Figures *all)
+{
+        const Figure *of_cases = &all->of[FIGURE_LOST], *in_period = &all->of[FIGURE_LOST_IN_PERIOD];
+        if (!of_cases->is_enough || !in_period->is_enough)
+                return NAN;
+        return round(of_cases->moments.sum + all->of[FIGURE_LOST_EARLIER].moments.sum - in_period->moments.sum);
+}
+
 int dashboard_write(const PageView *view, const ReportRequest *request, const Summary *summary)
 {
         const FigureQuery *query = &summary->query;
@@ -215,6 +224,7 @@ int dashboard_write(const PageView *view, const ReportRequest *request, const Su
                      J_BOOL("has_rep_pages", rep_pages_are_accessible(&d, summary->table.by[0])),
                      J_BOOL("has_accounts", has_accounts > 0),
                      J_INTEGER("missed", summary_missed(&summary->table.all)));
+        json_field_number(d.w, "lost_later", revenue_lost_later(&summary->table.all));
         unit_names_write(&d);
         r = causes_write(&d, summary);
         if (r < 0)

@@ -348,7 +348,7 @@ static const char REPORT[] =
         "{?groups}\n{<person=17}{by}{/}  cases       on time   median wait     recovered          kept{?by=account}  lost or at risk{?all.lost_earlier.n}  lost earlier{/}{/}\n"
         "{*groups}" GROUP_NAME "{cases:>7}"
         "{?by=rep}" CELL("in_time_own") CELL("working_wait") "{;}" CELL("in_time") CELL("wait") "{/}"
-        CELL("recovery") CELL("kept") "{?by=account}   " CELL("cost") "{?all.lost_earlier.n}" CELL("lost_earlier") "{/}{/}\n{/}{?by=rep}Delays outside the rep's control are excluded. Waits are in working hours.\n{/}{/}"
+        CELL("recovery") CELL("kept") "{?by=account}   " CELL("cost") "{?all.lost_earlier.n}" CELL("lost_earlier") "{/}{/}\n{/}{?by=rep}System delays are excluded. Waits are in working hours.\n{/}{/}"
         "{?all.unresolved|all.answered.n}\nResolutions\n{<person=17}{by}{/}   overdue   median time{?all.answered.n}     confirmed    reply rate said no{/}\n"
         "{*groups}" GROUP_NAME "{unresolved:>10}" CELL("resolution")
         "{?all.answered.n}" CELL("recovery_confirmed") CELL("answered") "{noes:>8}{/}\n{/}{/}"

@@ -4,35 +4,43 @@
 #include "resolution_figures.h"
 
 #define NOT_ASKED(question) (STAGE_NOT_ASKED + QUESTION_##question)
+#define KEYS(name)                               \
+        {                                        \
+                "funnel-" name, "progress-" name \
+        }
 
 static const struct {
-        const char *key, *title;
+        const char *keys[FUNNEL_VIEW_MAX], *title;
 } ITEMS[FUNNEL_ITEM_MAX] = {
-        [STAGE_WAITING] = { "funnel-waiting", PHRASE("Not contacted yet") },
-        [STAGE_UNREACHABLE] = { "funnel-unreachable", PHRASE("Unreachable") },
-        [STAGE_NOT_CONTACTED] = { "funnel-not-contacted", PHRASE("Closed without contact") },
-        [STAGE_IN_PROGRESS] = { "funnel-in-progress", PHRASE("In progress") },
-        [STAGE_AFTER_NO] = { "funnel-after-no", PHRASE("In progress after “not resolved”") },
-        [STAGE_LOST] = { "funnel-lost", PHRASE("Lost or declined") },
-        [STAGE_CLOSED_AFTER_NO] = { "funnel-closed-after-no", PHRASE("Closed after “not resolved”") },
-        [STAGE_OTHER_OUTCOME] = { "funnel-other-outcome", PHRASE("Closed with another outcome") },
-        [NOT_ASKED(OFF)] = { "funnel-messages-off", PHRASE("Messages turned off") },
-        [NOT_ASKED(NO_ADDRESS)] = { "funnel-no-address", PHRASE("No usable address") },
-        [NOT_ASKED(STOPPED)] = { "funnel-stopped", PHRASE("Unsubscribed or stopped") },
-        [NOT_ASKED(BOUNCED)] = { "funnel-bounced", PHRASE("Message bounced") },
-        [NOT_ASKED(NOT_SENT)] = { "funnel-not-sent", PHRASE("Message not sent") },
-        [NOT_ASKED(COMMITMENT)] = { "funnel-commitment", PHRASE("Waiting on a commitment or reply") },
-        [NOT_ASKED(PENDING)] = { "funnel-pending", PHRASE("Not asked yet") },
-        [STAGE_SILENT] = { "funnel-silent", PHRASE("Did not reply") },
-        [STAGE_REJECTED] = { "funnel-rejected", PHRASE("Not resolved, continued in another case") },
-        [STAGE_CONFIRMED] = { "funnel-confirmed", PHRASE("Confirmed by customer") },
-        [FUNNEL_CONTACTED] = { "funnel-contacted", PHRASE("Contacted") },
-        [FUNNEL_RESOLVED] = { "funnel-resolved", PHRASE("Marked resolved") },
-        [FUNNEL_ASKED] = { "funnel-asked", PHRASE("Asked to confirm") },
-        [FUNNEL_HANDLED] = { "funnel-handled", PHRASE("Already handled, no contact needed") },
-        [FUNNEL_SAID_NO] = { "funnel-said-no", PHRASE("Replied “not resolved” at least once") },
-        [FUNNEL_CORRECTED] = { "funnel-corrected", PHRASE("Confirmed after staff changed the address") },
-        [FUNNEL_REDIRECTED] = { "funnel-redirected", PHRASE("No reply after staff changed the address") },
+        [STAGE_WAITING] = { KEYS("waiting"), PHRASE("Not contacted yet") },
+        [STAGE_UNREACHABLE] = { KEYS("unreachable"), PHRASE("Unreachable") },
+        [STAGE_NOT_CONTACTED] = { KEYS("not-contacted"), PHRASE("Closed without contact") },
+        [STAGE_IN_PROGRESS] = { KEYS("in-progress"), PHRASE("In progress") },
+        [STAGE_AFTER_NO] = { KEYS("after-no"), PHRASE("In progress after “not resolved”") },
+        [STAGE_LOST] = { KEYS("lost"), PHRASE("Lost or declined") },
+        [STAGE_CLOSED_AFTER_NO] = { KEYS("closed-after-no"), PHRASE("Closed after “not resolved”") },
+        [STAGE_OTHER_OUTCOME] = { KEYS("other-outcome"), PHRASE("Closed with another outcome") },
+        [NOT_ASKED(OFF)] = { KEYS("messages-off"), PHRASE("Messages turned off") },
+        [NOT_ASKED(NO_ADDRESS)] = { KEYS("no-address"), PHRASE("No usable address") },
+        [NOT_ASKED(STOPPED)] = { KEYS("stopped"), PHRASE("Unsubscribed or stopped") },
+        [NOT_ASKED(BOUNCED)] = { KEYS("bounced"), PHRASE("Message bounced") },
+        [NOT_ASKED(NOT_SENT)] = { KEYS("not-sent"), PHRASE("Message not sent") },
+        [NOT_ASKED(COMMITMENT)] = { KEYS("commitment"), PHRASE("Waiting on a commitment or reply") },
+        [NOT_ASKED(PENDING)] = { KEYS("pending"), PHRASE("Not asked yet") },
+        [STAGE_SILENT] = { KEYS("silent"), PHRASE("Did not reply") },
+        [STAGE_REJECTED] = { KEYS("rejected"), PHRASE("Not resolved, continued in another case") },
+        [STAGE_OPEN_SINCE_NO] = { KEYS("open-since-no"), PHRASE("In progress after “not resolved”") },
+        [STAGE_CLOSED_SINCE_NO] = { KEYS("closed-since-no"), PHRASE("Closed after “not resolved”") },
+        [STAGE_RESOLVED_AGAIN] = { KEYS("resolved-again"), PHRASE("Resolved again, not yet confirmed") },
+        [STAGE_CHANGED_SINCE_YES] = { KEYS("changed-since-yes"), PHRASE("Reopened or changed after confirming") },
+        [STAGE_CONFIRMED] = { KEYS("confirmed"), PHRASE("Confirmed by customer") },
+        [FUNNEL_CONTACTED] = { KEYS("contacted"), PHRASE("Contacted") },
+        [FUNNEL_RESOLVED] = { KEYS("resolved"), PHRASE("Marked resolved") },
+        [FUNNEL_ASKED] = { KEYS("asked"), PHRASE("Asked to confirm") },
+        [FUNNEL_HANDLED] = { KEYS("handled"), PHRASE("Already handled, no contact needed") },
+        [FUNNEL_SAID_NO] = { KEYS("said-no"), PHRASE("Replied “not resolved” at least once") },
+        [FUNNEL_CORRECTED] = { KEYS("corrected"), PHRASE("Confirmed after staff changed the address") },
+        [FUNNEL_REDIRECTED] = { KEYS("redirected"), PHRASE("No reply after staff changed the address") },
 };
 _Static_assert(FUNNEL_ITEM_MAX <= 32, "a bit for each");
 
@@ -47,9 +55,9 @@ static const struct {
         { (FunnelItem)STAGE_CONFIRMED, STAGE_CONFIRMED },
 };
 
-const char *funnel_item_key(FunnelItem item)
+const char *funnel_item_key(FunnelView view, FunnelItem item)
 {
-        return ITEMS[item].key;
+        return ITEMS[item].keys[view];
 }
 
 const char *funnel_item_title(FunnelItem item)
@@ -82,91 +90,120 @@ CaseStage case_stage(const Fact *f, WallTime now)
         return fact_customer_says_unresolved(f) ? STAGE_CLOSED_AFTER_NO : STAGE_OTHER_OUTCOME;
 }
 
-uint32_t funnel_items(const Fact *f, WallTime now)
+static CaseStage furthest_stage(const Fact *f, CaseStage current, WallTime now)
 {
-        const CaseStage stage = case_stage(f, now);
+        if (current > STAGE_SILENT || !fact_last_answer(f, now))
+                return current;
+        if (current >= STAGE_NOT_ASKED)
+                return STAGE_RESOLVED_AGAIN;
+        if (resolution_answer(fact_last_answer(f, now), now) == CUSTOMER_CONFIRMS)
+                return STAGE_CHANGED_SINCE_YES;
+        return f->outcome == OUTCOME_MAX ? STAGE_OPEN_SINCE_NO : STAGE_CLOSED_SINCE_NO;
+}
+
+/* Returns the bits of the stage, and of the steps that lead to it. */
+static uint32_t stage_items(const Fact *f, CaseStage stage)
+{
         uint32_t items = 1U << stage;
         for (size_t i = 0; i < COUNT_OF(STEPS) && stage >= STEPS[i].from; i++)
                 items |= 1U << STEPS[i].item;
         if (stage >= STAGE_NOT_ASKED && !wall_is_set(f->reached_at))
                 items |= 1U << FUNNEL_HANDLED;
-        if (fact_first_no(f, now))
-                items |= 1U << FUNNEL_SAID_NO;
+        return items;
+}
+
+static uint32_t remark_items(const Fact *f, CaseStage current, WallTime now)
+{
         const Resolution *last = resolution_last(f->resolutions);
         const bool has_changed_address = last && last->is_corrected;
-        if (has_changed_address && stage == STAGE_CONFIRMED)
+        uint32_t items = fact_first_no(f, now) ? 1U << FUNNEL_SAID_NO : 0;
+        if (has_changed_address && current == STAGE_CONFIRMED)
                 items |= 1U << FUNNEL_CORRECTED;
-        if (has_changed_address && stage == STAGE_SILENT)
+        if (has_changed_address && current == STAGE_SILENT)
                 items |= 1U << FUNNEL_REDIRECTED;
         return items;
 }
 
-void funnel_add(CaseFunnel *funnel, const Fact *f, WallTime now)
+uint32_t funnel_items(const Fact *f, FunnelView view, WallTime now)
 {
-        for (uint32_t items = funnel_items(f, now); items != 0; items &= items - 1)
-                funnel->counts[__builtin_ctz(items)]++;
+        const CaseStage current = case_stage(f, now);
+        const CaseStage stage = view == FUNNEL_FURTHEST ? furthest_stage(f, current, now) : current;
+        return stage_items(f, stage) | remark_items(f, current, now);
 }
 
-static void item_write(JsonWriter *w, const char *key, const char *title, int64_t count, const Notation *notation)
+void funnel_add(CaseFunnel *funnel, const Fact *f, WallTime now)
 {
-        json_members(w, J_WORD("key", key), J_WORD("title", phrase(notation->language, title)),
+        for (FunnelView view = 0; view < FUNNEL_VIEW_MAX; view++)
+                for (uint32_t items = funnel_items(f, view, now); items != 0; items &= items - 1)
+                        funnel->counts[view][__builtin_ctz(items)]++;
+}
+
+typedef struct FunnelWriter {
+        JsonWriter *w;
+        FunnelView view;
+        const int64_t *counts; /* by FunnelItem */
+        const Language *language;
+} FunnelWriter;
+
+static void item_write(const FunnelWriter *out, const char *key, const char *title, int64_t count)
+{
+        json_members(out->w, J_WORD("key", key), J_WORD("title", phrase(out->language, title)),
                      J_INTEGER("count", count));
 }
 
 /* Writes an array of the items in [from, until) whose count is not zero. */
-static void items_write(JsonWriter *w, const char *key, const CaseFunnel *funnel, int from, int until,
-                        const Notation *notation)
+static void items_write(const FunnelWriter *out, const char *key, int from, int until)
 {
-        json_field_open(w, key, '[');
+        json_field_open(out->w, key, '[');
         for (int item = from; item < until; item++) {
-                if (funnel->counts[item] == 0)
+                if (out->counts[item] == 0)
                         continue;
-                json_open(w, '{');
-                item_write(w, ITEMS[item].key, ITEMS[item].title, funnel->counts[item], notation);
-                json_close(w, '}');
+                json_open(out->w, '{');
+                item_write(out, ITEMS[item].keys[out->view], ITEMS[item].title, out->counts[item]);
+                json_close(out->w, '}');
         }
-        json_close(w, ']');
+        json_close(out->w, ']');
 }
 
-static void step_write(JsonWriter *w, const CaseFunnel *funnel, size_t index, int64_t cases, const Notation *notation)
+static void step_write(const FunnelWriter *out, size_t index, int64_t cases)
 {
-        const int64_t *counts = funnel->counts;
+        const int64_t *counts = out->counts;
         const FunnelItem item = STEPS[index].item;
         const bool has_handled = item == FUNNEL_CONTACTED && counts[FUNNEL_HANDLED] > 0;
-        json_open(w, '{');
-        item_write(w, ITEMS[item].key, has_handled ? PHRASE("Contacted or already handled") : ITEMS[item].title,
-                   counts[item], notation);
-        json_members(w, J_INTEGER("percent", (100 * counts[item] + cases / 2) / cases),
-                     J_BOOL("is_hidden", STEPS[index].from >= STAGE_SILENT && counts[FUNNEL_SAID_NO] == 0 &&
-                                                 counts[NOT_ASKED(OFF)] == counts[FUNNEL_RESOLVED]));
-        items_write(w, "remainders", funnel, index > 0 ? (int)STEPS[index - 1].from : 0, (int)STEPS[index].from,
-                    notation);
-        json_close(w, '}');
+        const bool asks_nobody = counts[FUNNEL_SAID_NO] == 0 && counts[NOT_ASKED(OFF)] == counts[FUNNEL_RESOLVED];
+        json_open(out->w, '{');
+        item_write(out, ITEMS[item].keys[out->view],
+                   has_handled ? PHRASE("Contacted or already handled") : ITEMS[item].title, counts[item]);
+        json_members(out->w, J_INTEGER("percent", (100 * counts[item] + cases / 2) / cases),
+                     J_BOOL("is_hidden", STEPS[index].from >= STAGE_SILENT && asks_nobody));
+        items_write(out, "remainders", index > 0 ? (int)STEPS[index - 1].from : 0, (int)STEPS[index].from);
+        json_close(out->w, '}');
 }
 
-void funnel_write(JsonWriter *w, const CaseFunnel *funnel, int64_t at_least, Text first_time, const Notation *notation)
+void funnel_write(JsonWriter *w, const CaseFunnel *funnel, FunnelView view, int64_t at_least, Text first_time,
+                  const Notation *notation)
 {
-        const int64_t *counts = funnel->counts;
+        const FunnelWriter out = { w, view, funnel->counts[view], notation->language };
         int64_t cases = 0;
         for (CaseStage stage = 0; stage < STAGE_MAX; stage++)
-                cases += counts[stage];
-        json_key(w, "funnel");
+                cases += out.counts[stage];
+        json_key(w, view == FUNNEL_CURRENT ? "funnel" : "progress");
         if (cases == 0 || cases < at_least) {
                 json_put_null(w);
                 return;
         }
         json_open(w, '{');
-        json_members(w, J_INTEGER("cases", cases), J_INTEGER("asked", counts[FUNNEL_ASKED]),
-                     J_INTEGER("confirmed", counts[STAGE_CONFIRMED]), J_TEXT("first_time", first_time));
-        items_write(w, "remarks", funnel, FUNNEL_SAID_NO, FUNNEL_ITEM_MAX, notation);
+        json_members(w, J_INTEGER("cases", cases), J_INTEGER("asked", out.counts[FUNNEL_ASKED]),
+                     J_INTEGER("confirmed", out.counts[STAGE_CONFIRMED]), J_TEXT("first_time", first_time));
+        items_write(&out, "remarks", FUNNEL_SAID_NO, FUNNEL_ITEM_MAX);
         json_field_open(w, "steps", '[');
         json_open(w, '{');
-        item_write(w, "cases", PHRASE("Cases"), cases, notation);
+        item_write(&out, "cases", PHRASE("Cases"), cases);
         json_members(w, J_INTEGER("percent", 100), J_BOOL("is_hidden", false));
-        items_write(w, "remainders", funnel, 0, 0, notation);
+        items_write(&out, "remainders", 0, 0);
         json_close(w, '}');
         for (size_t i = 0; i < COUNT_OF(STEPS); i++)
-                step_write(w, funnel, i, cases, notation);
+                step_write(&out, i, cases);
         json_close(w, ']');
         json_close(w, '}');
 }

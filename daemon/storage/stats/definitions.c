@@ -12,12 +12,12 @@
 const FigureKind FIGURE_KINDS[FIGURE_MAX] = {
         [FIGURE_IN_TIME] = { "in_time", QUANTITY_SHARE, PHRASE("contacted on time"),
                 PHRASE("Share of deadlines met by contacting the customer or agreeing an appointment. Deadlines that are still running are not counted. A reopened case gets a new deadline.") },
-        [FIGURE_IN_TIME_OWN] = { "in_time_own", QUANTITY_SHARE, PHRASE("on time (excluding delays outside the rep's control)"),
+        [FIGURE_IN_TIME_OWN] = { "in_time_own", QUANTITY_SHARE, PHRASE("on time, excluding system delays"),
                 PHRASE("Share of deadlines met, excluding those where the alert was late or no rep had enough working hours to make the call.") },
         [FIGURE_WAIT] = { "wait", QUANTITY_SECONDS, PHRASE("time to first contact"),
-                PHRASE("Median time from the response to the first contact, including nights and weekends. Customers who are still waiting are included.") },
+                PHRASE("Median time from the response to the first contact or agreed appointment, including nights and weekends. Customers who are still waiting are included.") },
         [FIGURE_WORKING_WAIT] = { "working_wait", QUANTITY_SECONDS, PHRASE("time to first contact (working hours)"),
-                PHRASE("Median time from the alert to the first contact, counting only the rep's working hours.") },
+                PHRASE("Median time from the alert to the first contact or agreed appointment, counting only the rep's working hours.") },
         [FIGURE_RECOVERY] = { "recovery", QUANTITY_SHARE, PHRASE("recovered"),
                 PHRASE("Cases closed as recovered, as a share of those closed as recovered, partly recovered or lost.") },
         [FIGURE_SECOND_SCORE] = { "second_score", QUANTITY_SCORE, PHRASE("second score"),
@@ -28,10 +28,10 @@ const FigureKind FIGURE_KINDS[FIGURE_MAX] = {
                 PHRASE("Value of accounts whose latest case was recovered, or partly recovered and confirmed. By default, an account counts once per period, so periods cannot be added together. Amounts entered at closing are capped at the account's value.") },
         [FIGURE_AT_RISK] = { "at_risk", QUANTITY_MONEY, PHRASE("revenue at risk"),
                 PHRASE("Value of accounts with a case that is open, or was closed after the customer said it was not resolved. It also includes accounts whose latest case was partly recovered or has no known outcome. A reopened case stays in its original period.") },
-        [FIGURE_LOST] = { "lost", QUANTITY_MONEY, PHRASE("revenue lost"),
-                PHRASE("Value of accounts with a lost case, regardless of their other cases. For the next 12 months, new cases only count the value that remains after the loss.") },
+        [FIGURE_LOST] = { "lost", QUANTITY_MONEY, PHRASE("revenue lost from new cases"),
+                PHRASE("Revenue lost from cases opened in this period, even if the loss came later.") },
         [FIGURE_COST] = { "cost", QUANTITY_MONEY, PHRASE("revenue lost or at risk"),
-                PHRASE("Revenue lost plus revenue at risk. Causes are ranked by this figure.") },
+                PHRASE("Revenue at risk plus revenue lost from new cases. Causes are ranked by this figure.") },
         /* in every grouping: a territory may be one person */
         [FIGURE_CONFIRMED] = { "confirmed", QUANTITY_SHARE, PHRASE("contacts verified by customer"),
                 PHRASE("Of the customers who replied, the share who confirmed that they were contacted. Hidden if there are fewer than 20 replies."),
@@ -53,7 +53,9 @@ const FigureKind FIGURE_KINDS[FIGURE_MAX] = {
         [FIGURE_NOT_ASKED] = { "not_asked", QUANTITY_SHARE, PHRASE("not asked to confirm"),
                 PHRASE("Share of cases marked resolved where the customer has not been asked to confirm.") },
         [FIGURE_LOST_EARLIER] = { "lost_earlier", QUANTITY_MONEY, PHRASE("revenue lost from earlier cases"),
-                PHRASE("Losses recorded in this period for cases opened before it. They are not included in “Revenue lost” for this period.") },
+                PHRASE("The part of “Revenue lost” that comes from cases opened before this period.") },
+        [FIGURE_LOST_IN_PERIOD] = { "lost_in_period", QUANTITY_MONEY, PHRASE("revenue lost"),
+                PHRASE("Value of accounts lost in this period, whenever their cases were opened. For the next 12 months, new cases only count the value that remains after the loss.") },
 };
 /* clang-format on */
 
@@ -65,6 +67,12 @@ bool fact_was_promised(const Fact *f)
 static bool has_deadline(const Fact *f)
 {
         return !f->is_history || f->is_reopening;
+}
+
+bool fact_is_met_by_appointment(const Fact *f)
+{
+        const WallTime met_at = f->deadline.met_at;
+        return wall_is_set(met_at) && (!wall_is_set(f->reached_at) || wall_before(met_at, f->reached_at));
 }
 
 bool fact_is_excused(const Fact *f)
@@ -163,6 +171,8 @@ RevenueCase fact_revenue(const Fact *f, RevenueRole role, WallTime now)
 
 double revenue_figure(const RevenueCase *c, FigureId id)
 {
+        if (id == FIGURE_LOST_IN_PERIOD)
+                return c->is_lost_in_period && c->worth > 0 ? c->worth : NAN;
         if (c->role == REVENUE_EARLIER_LOSS)
                 return id == FIGURE_LOST_EARLIER && c->worth > 0 ? c->worth : NAN;
         if (isnan(c->worth) || id == FIGURE_LOST_EARLIER ||
@@ -207,6 +217,16 @@ bool fact_value(const Fact *fact, FigureId id, WallTime now, double *ret)
         return !isnan(*ret);
 }
 
+static FunnelView subset_funnel_view(Subset subset)
+{
+        return (FunnelView)((subset - SUBSET_FUNNEL) / FUNNEL_ITEM_MAX);
+}
+
+static FunnelItem subset_funnel_item(Subset subset)
+{
+        return (FunnelItem)((subset - SUBSET_FUNNEL) % FUNNEL_ITEM_MAX);
+}
+
 static FigureKind subset_kind(Subset subset)
 {
         static const FigureKind COUNTS[SUBSET_MAX] = {
@@ -224,9 +244,9 @@ static FigureKind subset_kind(Subset subset)
                 [SUBSET_CONTACTED_BY_AGE + AGE_MONTH] = { "contacted-month", .title = PHRASE("Contacted 7 to 29 days ago") },
                 [SUBSET_CONTACTED_OLDER] = { "contacted-older", .title = PHRASE("Contacted 30 or more days ago") },
         };
-        const FunnelItem item = (FunnelItem)(subset - SUBSET_FUNNEL);
         if (subset >= SUBSET_FUNNEL && subset < SUBSET_WAITING)
-                return (FigureKind){ funnel_item_key(item), .title = funnel_item_title(item) };
+                return (FigureKind){ funnel_item_key(subset_funnel_view(subset), subset_funnel_item(subset)),
+                                     .title = funnel_item_title(subset_funnel_item(subset)) };
         return subset < SUBSET_CASES ? FIGURE_KINDS[subset] : COUNTS[subset];
 }
 
@@ -278,7 +298,7 @@ bool fact_is_in(const Fact *f, FactPart parts, Subset subset, WallTime now)
         if (subset == SUBSET_CASES)
                 return true;
         if (subset >= SUBSET_FUNNEL)
-                return funnel_items(f, now) >> (subset - SUBSET_FUNNEL) & 1;
+                return funnel_items(f, subset_funnel_view(subset), now) >> subset_funnel_item(subset) & 1;
         if (subset >= SUBSET_NOES)
                 return subset == SUBSET_RESOLUTIONS_MISSED || fact_has_no(f, now);
         fact_values(f, parts, now, values);
@@ -305,6 +325,11 @@ void figure_write(JsonWriter *w, const Figures *figures, FigureId id, const Nota
         json_members(w, J_TEXT("text", quantity_text(quantity, e.value, notation, words)),
                      J_TEXT("range", quantity_range(quantity, e.low, e.high, notation, words)));
         json_close(w, '}');
+}
+
+Text figure_counts(const Figure *f, Quantity quantity, const Notation *notation, Arena *arena)
+{
+        return f->is_enough ? quantity_counts(quantity, f->estimate.value, f->estimate.n, notation, arena) : TEXT_NONE;
 }
 
 void figures_write(JsonWriter *w, const Figures *figures, const Notation *notation)
@@ -338,13 +363,21 @@ void figures_funnel_write(JsonWriter *w, const FigureTable *table, int64_t at_le
 {
         CLEANUP(arena_freep) Arena *words = arena_new(256);
         const Figure *first = &table->all.of[FIGURE_RESOLVED_FIRST_TIME];
-        const Text share = quantity_text(QUANTITY_SHARE, first->estimate.value, notation, words);
-        funnel_write(w, &table->funnel, at_least,
-                     first->is_enough && share.data
-                             ? phrase_with(words, notation->language,
-                                           PHRASE("Of those who replied, %share% said yes the first time."), { "share", share })
-                             : TEXT_NONE,
-                     notation);
+        const Text counts = figure_counts(first, QUANTITY_SHARE, notation, words);
+        Text first_time = TEXT_NONE;
+        if (counts.data)
+                first_time = phrase_with(words, notation->language,
+                                         PHRASE("Of the customers who replied, %counts% said yes the first time."), { "counts", counts });
+        for (FunnelView view = 0; view < FUNNEL_VIEW_MAX; view++)
+                funnel_write(w, &table->funnel, view, at_least, first_time, notation);
+}
+
+/* The figures about customers' replies need a question, and those about exceptions need an exception. */
+static bool is_irrelevant(const Figures *figures, FigureId id)
+{
+        if (id < FIGURE_RECOVERY_CONFIRMED || id == FIGURE_LOST_IN_PERIOD)
+                return false;
+        return figures->of[id >= FIGURE_NOT_ASKED ? id : FIGURE_ANSWERED].moments.n == 0;
 }
 
 void definitions_write(JsonWriter *w, const Figures *figures, const Figures *earlier, const Notation *notation)
@@ -355,8 +388,7 @@ void definitions_write(JsonWriter *w, const Figures *figures, const Figures *ear
                 json_open(w, '{');
                 json_members(w, J_WORD("key", kind->key), J_WORD("title", phrase(notation->language, kind->title)),
                              J_WORD("definition", phrase(notation->language, kind->definition)));
-                const FigureId base = id >= FIGURE_NOT_ASKED ? id : FIGURE_ANSWERED;
-                json_field_bool(w, "is_hidden", id >= FIGURE_RECOVERY_CONFIRMED && figures->of[base].moments.n == 0);
+                json_field_bool(w, "is_hidden", is_irrelevant(figures, id));
                 const Figure *now = &figures->of[id], *then = &earlier->of[id];
                 json_field_text(w, "trend", now->is_enough && then->is_enough ? text_from(estimate_trend(then->estimate, now->estimate))
                                                                               : TEXT_NONE);

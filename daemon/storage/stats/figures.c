@@ -290,6 +290,15 @@ static void group_hide(const Counting *k, Grouping by, Figures *group)
         outcomes_hide(group);
 }
 
+/* The period's losses would reveal a hidden loss in its own cases. A total without such a loss reveals nothing. */
+static void period_loss_hide(Figures *group, bool is_total)
+{
+        const Figure *earlier = &group->of[FIGURE_LOST_EARLIER];
+        Figure *all = &group->of[FIGURE_LOST_IN_PERIOD];
+        const bool has_only_earlier = is_total && all->moments.n > 0 && all->moments.n == earlier->moments.n;
+        all->is_enough = earlier->is_enough && (group->of[FIGURE_LOST].is_enough || has_only_earlier);
+}
+
 /* If exactly one person's figure is hidden, the total minus the others would give it: hide the smallest other row too. */
 static void second_row_hide(FigureGroups people, FigureId id)
 {
@@ -314,6 +323,8 @@ static void groups_hide(const Counting *k, FigureGroups groups, Grouping by)
         for (FigureId id = 0; by == BY_REP && id < FIGURE_MAX; id++)
                 if (FIGURE_KINDS[id].quantity != QUANTITY_SECONDS) /* medians cannot be subtracted */
                         second_row_hide(groups, id);
+        for (size_t i = 0; i < groups.count; i++)
+                period_loss_hide(&groups.items[i], false);
 }
 
 /* ---- counting --------------------------------------------------------------------------------------------------- */
@@ -504,6 +515,7 @@ static int revenue_collect(Counting *k, Fact f, const Fact *then, RevenueRole ro
         f.asked_at = role == REVENUE_IN_PERIOD ? f.asked_at : c.lost_at;
         f.account = c.is_erased && q->scope == BY_ACCOUNT ? k->account : f.account; /* see erased_cases_place() */
         c.is_counted = role != REVENUE_PRIOR_LOSS && is_under(k, &q->under, f.rep) && case_name(k, &f);
+        c.is_lost_in_period = c.class == VALUE_LOST && is_in_period(q, c.lost_at);
         for (size_t i = 0; i < GROUPINGS_MAX; i++)
                 c.labels[i] = k->numbers[q->by[i]];
         return ledger_add(&k->ledger, c);
@@ -557,8 +569,25 @@ static void erased_cases_place(const FigureQuery *q, RevenueCase *group, size_t 
         }
 }
 
+/* In a breakdown by time, a loss of the period is in the row of its own date, not in that of the case's response. */
+static void period_loss_count(Counting *k, const RevenueCase *c)
+{
+        const double x = revenue_figure(c, FIGURE_LOST_IN_PERIOD);
+        if (isnan(x))
+                return;
+        const Moments loss = { 1, x, x * x };
+        moments_join(&k->all.of[FIGURE_LOST_IN_PERIOD].moments, loss);
+        day_name(k, c->lost_at);
+        for (size_t i = 0; i < GROUPINGS_MAX && k->query->by[i]; i++) {
+                if (k->query->by[i] < BY_WEEK)
+                        k->numbers[k->query->by[i]] = c->labels[i];
+                moments_join(&group_of(k, i)->of[FIGURE_LOST_IN_PERIOD].moments, loss);
+        }
+}
+
 static void revenue_count(Counting *k, const RevenueCase *c)
 {
+        period_loss_count(k, c);
         Figures *rows[1 + GROUPINGS_MAX] = { &k->all };
         size_t count = 1;
         for (size_t i = 0; i < GROUPINGS_MAX && k->query->by[i]; i++) {
@@ -566,7 +595,7 @@ static void revenue_count(Counting *k, const RevenueCase *c)
                 rows[count++] = group_of(k, i);
         }
         k->all.unvalued_losses += c->class == VALUE_LOST && isnan(c->worth) && k->config->reports.value != FIELD_ID;
-        for (FigureId id = 0; id < FIGURE_MAX; id++) {
+        for (FigureId id = 0; id < FIGURE_LOST_IN_PERIOD; id++) {
                 const double x = FIGURE_KINDS[id].quantity == QUANTITY_MONEY ? revenue_figure(c, id) : NAN;
                 for (size_t row = 0; row < count && !isnan(x); row++)
                         moments_join(&rows[row]->of[id].moments, (Moments){ 1, x, x * x });
@@ -719,7 +748,7 @@ static void groups_estimate(Figures *groups, size_t count)
                                 f->estimate = (quantity == QUANTITY_MONEY ? estimate_sum : estimate_mean)(f->moments);
                         if (quantity == QUANTITY_MONEY && f->estimate.low < 0 && f->estimate.value >= 0)
                                 f->estimate.low = 0;
-                        if (id == FIGURE_LOST_EARLIER) /* these cases are no sample, so there is no interval */
+                        if (id >= FIGURE_LOST_EARLIER) /* these cases are no sample, so there is no interval */
                                 f->estimate = (Estimate){ f->moments.n, f->moments.sum, NAN, NAN };
                 }
         }
@@ -773,6 +802,7 @@ static void table_make(Counting *k, Arena *arena, FigureTable *ret)
                 medians_find(k, clock);
         groups_estimate(&k->all, 1);
         group_hide(k, figures_name_accounts(k->query) ? BY_ACCOUNT : BY_NOTHING, &k->all);
+        period_loss_hide(&k->all, true);
         *ret = (FigureTable){ .all = k->all, .funnel = k->funnel };
         for (size_t i = 0; i < GROUPINGS_MAX && k->query->by[i]; i++) {
                 groups_estimate(k->by[i].items, k->by[i].count);

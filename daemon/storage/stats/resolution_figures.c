@@ -42,7 +42,7 @@ static const Resolution *closed_in_time(const Fact *f, WallTime now)
         return found;
 }
 
-static const Resolution *last_answered(const Fact *f, WallTime now)
+const Resolution *fact_last_answer(const Fact *f, WallTime now)
 {
         for (size_t i = f->resolutions.count; i > 0; i--)
                 if (resolution_answer(&f->resolutions.items[i - 1], now) != CUSTOMER_SILENT)
@@ -53,7 +53,7 @@ static const Resolution *last_answered(const Fact *f, WallTime now)
 void resolution_values(const Fact *f, WallTime now, double v[static FIGURE_MAX])
 {
         const Resolution *r = &f->resolutions.items[f->attempt], *last = resolution_last(f->resolutions);
-        const Resolution *answered = last_answered(f, now), *first_no = fact_first_no(f, now);
+        const Resolution *answered = fact_last_answer(f, now), *first_no = fact_first_no(f, now);
         const CaseStage stage = case_stage(f, now);
         const Resolution *asked = stage >= STAGE_SILENT ? last : answered;
         if (r == closed_in_time(f, now))

@@ -10,6 +10,8 @@ CustomerView resolution_answer(const Resolution *r, WallTime now);
 bool resolution_is_missed(const Resolution *r, WallTime now);
 /* Returns the first attempt that the customer called unresolved, or NULL. */
 const Resolution *fact_first_no(const Fact *f, WallTime now);
+/* Returns the last attempt with a reply, or NULL. */
+const Resolution *fact_last_answer(const Fact *f, WallTime now);
 
 /* Sets what the attempt f->attempt adds to each figure. A missed deadline is counted elsewhere. */
 void resolution_values(const Fact *f, WallTime now, double v[static FIGURE_MAX]);

@@ -21,9 +21,11 @@ typedef struct Voice {
         int64_t number; /* of the case */
         bool is_in_time; /* it was won back, and reached as promised */
         double worth;
-        WallTime asked_at, reached_at, closed_at;
+        WallTime asked_at, reached_at, closed_at; /* the first response and the first contact, as in the case's summary */
         Real second_score;
-        Text caller; /* id of who reached them first */
+        double waited_seconds; /* what the case adds to FIGURE_WAIT */
+        bool is_met_by_appointment;
+        Text first_caller, caller; /* ids of who reached them first: at all, and since the case was last opened */
         Text cause;
         bool may_quote, is_forgotten;
         AccessLevel access; /* the reader's, to the case */

@@ -24,5 +24,5 @@ typedef struct Plot {
 } Plot;
 
 /* {"kind", "title", "top", "top_text", "bottom", "bottom_text", "has_gaps", "ticks": [{"value", "text"}],
- * "centre", "points": [{"label", "value", "low", "high", "n", "is_marked", "text", "range"}]} */
+ * "centre", "points": [{"label", "value", "low", "high", "n", "is_marked", "text", "range", "counts"}]} */
 void plot_write(JsonWriter *w, const Plot *plot, const Notation *notation);

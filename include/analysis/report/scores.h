@@ -8,13 +8,13 @@
 
 /* Writes the JSON result of the `scores` command. */
 int scores_write(const ReportRequest *request, const ScoreSelection *selection) MUST_CHECK;
-/* Writes the JSON members "responses" and "scores": [{"title", "n", "text", "range", "before", "trend"}]. */
+/* Writes the JSON members "responses" and "scores": [{"title", "n", "text", "range", "before", "trend",
+ * "counts", "counts_before"}]. */
 int scores_cards_write(const ReportRequest *request, const ScoreSelection *selection) MUST_CHECK;
 
-/* One-line summaries such as "NPS +20, CSAT 81 %", for the period and the previous one. A line is absent if no score
+/* One-line summaries such as "NPS +20 (60 responses), CSAT 81% (49 of 60)", for the period and the previous one. A line is absent if no score
  * can be shown. */
 typedef struct ScoreLine {
         Text current, previous;
-        int64_t responses;
 } ScoreLine;
 int scores_line(const ReportRequest *request, const ScoreSelection *selection, ScoreLine *ret) MUST_CHECK;

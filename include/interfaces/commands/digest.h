@@ -22,8 +22,11 @@ int digest_opened(Session *session, Text reader, const Text *addresses, size_t c
         "{?welcome}\n" begin "{welcome}" end "{/}"                                                                     \
         "{*notes}{?kind=decision}" DIGEST_NOTE(begin, end) "{/}{/}"                                                    \
         "{?scores}\n" begin "{scores}" end "{/}"                                                                       \
-        "\n{*numbers}{name}: {text}{?before} ({before}){/}\n{/}{?aside}" begin "{aside}" end "{/}"                      \
-        "{?bars}\n{bars_title}\n{*bars}  {name}: {text}\n{/}{/}"                                                       \
+        "\n{*numbers}{name}: {text}{?before} ({before}){/}\n"                                                          \
+        "{?counts|before_in_counts}  {?counts}{counts}{?before_in_counts} {/}{/}"                                      \
+        "{?before_in_counts}({before_in_counts}){/}\n{/}{/}"                                                           \
+        "{?aside}" begin "{aside}" end "{/}"                                                                           \
+        "{?bars}\n{bars_title}\n{*bars}  {name}: {text}{?counts} ({counts}){/}\n{/}{/}"                                \
         FUNNEL_TEXT                                                                                                    \
         "{*voices}{?is_page_only}{;}\n{?words}" begin "{words}" end "{/}" begin "{who}" end "{/}{/}"                    \
         "{*notes}{?is_in_mail}{?kind!=decision}" DIGEST_NOTE(begin, end) "{/}{/}{/}"                                   \

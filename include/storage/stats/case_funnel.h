@@ -23,6 +23,11 @@ typedef enum CaseStage {
 
         STAGE_SILENT = STAGE_NOT_ASKED + QUESTION_ASKED,
         STAGE_REJECTED,
+        /* Only in FUNNEL_FURTHEST: the customer has replied, and the case has moved on since. */
+        STAGE_OPEN_SINCE_NO,
+        STAGE_CLOSED_SINCE_NO,
+        STAGE_RESOLVED_AGAIN,
+        STAGE_CHANGED_SINCE_YES,
 
         STAGE_CONFIRMED,
         STAGE_MAX,
@@ -40,24 +45,33 @@ typedef enum FunnelItem {
         FUNNEL_ITEM_MAX,
 } FunnelItem;
 
+/* The views differ for a case that has left the last steps after its customer replied. */
+typedef enum FunnelView {
+        FUNNEL_CURRENT,  /* It falls back to the step where it is now. This is the JSON member "funnel". */
+        FUNNEL_FURTHEST, /* It still counts as asked, as in the percentages. This is "progress", which people read. */
+        FUNNEL_VIEW_MAX,
+} FunnelView;
+
 typedef struct CaseFunnel {
-        int64_t counts[FUNNEL_ITEM_MAX];
+        int64_t counts[FUNNEL_VIEW_MAX][FUNNEL_ITEM_MAX];
 } CaseFunnel;
 
 CaseStage case_stage(const Fact *f, WallTime now);
-uint32_t funnel_items(const Fact *f, WallTime now); /* Returns a bit for each FunnelItem that counts the case. */
+/* Returns a bit for each FunnelItem that counts the case. */
+uint32_t funnel_items(const Fact *f, FunnelView view, WallTime now);
 void funnel_add(CaseFunnel *funnel, const Fact *f, WallTime now);
 
-const char *funnel_item_key(FunnelItem item);   /* in JSON, and for the list filter "figure" */
+const char *funnel_item_key(FunnelView view, FunnelItem item); /* in JSON, and for the list filter "figure" */
 const char *funnel_item_title(FunnelItem item); /* a translatable phrase */
 
-/* Writes the JSON member "funnel": {"steps": [{"key", "title", "count", "percent", "is_hidden", "remainders":
+/* Writes the view's JSON member: {"steps": [{"key", "title", "count", "percent", "is_hidden", "remainders":
  * [{"key", "title", "count"}]}], "remarks": [like remainders], "cases", "asked", "confirmed", "first_time"}. It is
  * null with fewer than at_least cases. The steps that need the customer's reply are hidden if messages to customers
  * were off. */
-void funnel_write(JsonWriter *w, const CaseFunnel *funnel, int64_t at_least, Text first_time, const Notation *notation);
+void funnel_write(JsonWriter *w, const CaseFunnel *funnel, FunnelView view, int64_t at_least, Text first_time,
+                  const Notation *notation);
 
-/* The template that renders that member as plain text. */
-#define FUNNEL_TEXT                                                                                         \
-        "{*funnel}\n{*steps}{?is_hidden}{;}{title}: {count}\n{*remainders}  ({title}: {count})\n{/}{/}{/}" \
+/* The template that renders "progress" as plain text. */
+#define FUNNEL_TEXT                                                                                           \
+        "{*progress}\n{*steps}{?is_hidden}{;}{title}: {count}\n{*remainders}  ({title}: {count})\n{/}{/}{/}" \
         "{*remarks}{title}: {count}\n{/}{?first_time}{first_time}\n{/}{/}"

@@ -23,7 +23,7 @@ typedef enum FigureId {
         FIGURE_SCORE_CHANGE, /* the second score minus the same customers' first score */
         FIGURE_KEPT,
         FIGURE_AT_RISK,
-        FIGURE_LOST,
+        FIGURE_LOST, /* in the period's cases, whenever the loss was recorded */
         FIGURE_COST, /* at risk and lost together: causes are ranked by it */
         FIGURE_CONFIRMED, /* the share of sampled customers who confirm the contact */
         FIGURE_RESOLUTION, /* the median time from the response to the closing */
@@ -35,6 +35,7 @@ typedef enum FigureId {
         FIGURE_SAID_NO,
         FIGURE_NOT_ASKED,
         FIGURE_LOST_EARLIER, /* losses recorded in the period, in cases that began before it */
+        FIGURE_LOST_IN_PERIOD, /* all losses recorded in the period; readers know it as "Revenue lost" */
         FIGURE_MAX,
 } FigureId;
 
@@ -147,8 +148,8 @@ typedef enum Subset {
         SUBSET_EXCUSED,
         SUBSET_NOES,
         SUBSET_RESOLUTIONS_MISSED,
-        SUBSET_FUNNEL, /* plus a FunnelItem */
-        SUBSET_WAITING = SUBSET_FUNNEL + FUNNEL_ITEM_MAX, /* This and the following subsets ignore the period. */
+        SUBSET_FUNNEL, /* plus a FunnelItem, for each FunnelView in turn */
+        SUBSET_WAITING = SUBSET_FUNNEL + FUNNEL_VIEW_MAX * FUNNEL_ITEM_MAX, /* This and the following subsets ignore the period. */
         SUBSET_OVERDUE,
         SUBSET_CONTACTED,
         SUBSET_UNRESOLVED,
@@ -180,6 +181,8 @@ int figures_amounts(Store *store, const Config *config, const FigureQuery *query
 FigureQuery figures_before(FigureQuery query, WallTime from, WallTime until);
 
 bool fact_was_promised(const Fact *fact); /* Returns whether the customer was owed a call. Only such cases count. */
+/* Returns whether an appointment ended the wait for the first contact, rather than the contact itself. */
+bool fact_is_met_by_appointment(const Fact *fact);
 
 /* Computes what one case adds to a figure, by its first deadline, for callers that scan with store_facts(). Returns
  * false if the case is not in the figure's sample, or the figure is a sum of money.
@@ -190,6 +193,7 @@ bool fact_value(const Fact *fact, FigureId id, WallTime now, double *ret);
 /* Writes {"n", "is_enough", "value", "low", "high", "part", "text": "87 %", "range": "81 % to 91 %"}. Members that
  * may not be shown are null. */
 void figure_write(JsonWriter *w, const Figures *figures, FigureId id, const Notation *notation);
+Text figure_counts(const Figure *f, Quantity quantity, const Notation *notation, Arena *arena); /* absent if it is hidden */
 /* Writes the name, the counts and each figure, under its key, as members of an open JSON object. */
 void figures_write(JsonWriter *w, const Figures *figures, const Notation *notation);
 void figures_write_labelled(JsonWriter *w, const Figures *figures, const char *key, Text label, const Notation *notation);

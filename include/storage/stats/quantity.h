@@ -18,3 +18,8 @@ typedef enum Quantity {
 /* These format a value or a range. The result is absent for NAN. */
 Text quantity_text(Quantity quantity, double value, const Notation *notation, Arena *arena);
 Text quantity_range(Quantity quantity, double low, double high, const Notation *notation, Arena *arena);
+/* Returns the counts behind a percentage of n items: "43 of 77", or "about 43 of 77" for a weighted average. The result is
+ * absent for other quantities, for NAN, and if n is 0. */
+Text quantity_counts(Quantity quantity, double value, int64_t n, const Notation *notation, Arena *arena);
+/* Formats a duration for a sentence, rounded like QUANTITY_SECONDS: "55 hours". */
+Text quantity_duration_words(double seconds, const Notation *notation, Arena *arena);

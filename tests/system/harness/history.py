@@ -78,8 +78,8 @@ def customers(now: int, reps: int, days: int, count: int) -> Iterator[Line]:
             yield again, "record", SOURCE, json.dumps(response | {"response_id": f"again{index}", "submitted_at": time_text(again)})
 
 
-def company_with_history(env: Env, reps: int, days: int, count: int) -> Company:
-    """Not yet started. A sixth of the reps have no cases."""
+def company_with_history(env: Env, reps: int, days: int, count: int, with_pilot: bool = False) -> Company:
+    """Not yet started. A sixth of the reps have no cases. In a pilot, West is the control unit."""
     company, now = Company(env), int(time.time())
     staff = [*OFFICE, *(person(manager, f"{manager.title()} Marsh", manager="hal", director="ines", unit=unit) for unit, manager in UNITS.items())]
     for index in range(reps):
@@ -100,6 +100,9 @@ def company_with_history(env: Env, reps: int, days: int, count: int) -> Company:
         "groups.csv": [{"group": "desk", "member": "cara", "manager": "ines"}],
         "channels.d/mail.conf": {"channels": ({"name": "mail", "type": "email", "smtp": f"smtp://127.0.0.1:{company.receivers.ports['smtp']}",
                                                "from": "loop@example.com", "tls": "none"},)}}
+    if with_pilot:
+        controls = ({"when": f"territory = 'REP{index}'", "owner": f"rep{index}", "mode": "control"} for index in range(2, reps, len(UNITS)))
+        company.main |= {"pilot": {"hourly_rate": 60}, "reports.second_score": "30 days", "routes": (*controls, *company.main["routes"])}
     company.configure()
     lines = [(now - (days + 1) * DAY, "start", str(env.folder / "etc" / "closedloopd.conf"), ""), *customers(now, reps, days, count),
              (now, "ask", "improvement\tadd", f"--title=Clearer invoices\t--cause=billing\t--owner=ivo\t--due={time_text(now + 9 * DAY)[:10]}")]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import sqlite3
 from contextlib import closing
 
@@ -9,6 +10,7 @@ from delivery.test_customer_messages import DATABASES, Shop, link
 from harness.company import complaint, day
 from harness.core import Env, eventually
 from harness.forms import Page
+from harness.percentages import check_percentages
 
 from reports.test_report_links import numbers
 
@@ -45,10 +47,12 @@ def test_every_number_of_the_funnel_opens_its_cases(env: Env, database: str) -> 
                 "Lost or declined: 1": [7], "Closed after “not resolved”: 1": [4], "No usable address: 1": [6], "Did not reply: 1": [5],
                 "Replied “not resolved” at least once: 2": [3, 4], "Confirmed after staff changed the address: 1": [2]}
     page = shop.page("ines", "report")
-    assert "Customers confirmed 2 of 9 cases as resolved" in page.text and "After first contact" not in page.text
+    assert "Customers confirmed 2 of 9 cases as resolved" in page.text and check_percentages(page.body) > 0
+    assert re.search(r"Asked to confirm5 .*Confirmed by customer2 .* Confirmation Confirmed by customer 40% 2 of 5", page.text), page.text
+    assert numbers(page.open(next(each for each in page.links if each.attributes["href"].endswith("progress-asked")))) == [1, 2, 3, 4, 5]
     assert {text: numbers(page.follow(text)) for text in expected} == expected
     digest = shop.output("digest", "ines", "--of", "first", "--until", day(0))
-    assert all(text in digest for text in expected) and "Confirmed by customer: 2" in digest
+    assert all(text in digest for text in expected) and "Asked to confirm: 5\n" in digest and "Confirmed by customer: 2" in digest
 
     assert view_rows(shop, "SELECT case_number, outcome, rep, question, address_corrected, customer_confirmed, "
                            "CASE WHEN asked_at > closed_at OR asked_at = closed_at THEN 1 END FROM v_resolution ORDER BY 1") == [

@@ -54,11 +54,11 @@ def check_links(page: Page, report: dict) -> set[str]:
             row = next(each for each in report["causes"] if each["name"] == name)
         if name := query.get("group"):
             row = next(each for each in report["groups"] if (each["name"] or "") == name.partition("=")[2])
-        if link.text.isdigit() or key.startswith("funnel-"):
+        if link.text.isdigit() or key.startswith("progress-"):
             assert total(listed) == int(link.text.split()[-1]), query
         elif counted := re.match(r"(\d+) (missed|case)", link.text):
             assert total(listed) == int(counted[1]), query
-        elif key in ("kept", "lost", "at_risk", "cost"):
+        elif key in ("kept", "lost", "lost_in_period", "at_risk", "cost"):
             assert 100 * sum(numbers(listed)) == row[key]["value"], query
         elif "topic" in query:
             assert total(listed) == total(Page(listed.url.replace("/cases/", "/feedback/"))) > 0, query
@@ -112,8 +112,8 @@ def test_the_report_says_how_much_has_no_cause_yet(env: Env) -> None:
     company = worked(env)
     report, page = company.ctl("report"), company.page("ines", "report")
     assert (report["no_cause"]["cases"], report["no_cause"]["cost"]["value"]) == (8, 100 * sum(range(30, 37)))
-    share = round(100 * sum(cause["cost"]["value"] for cause in report["causes"]) / report["all"]["cost"]["value"])
-    coverage = f"Causes are known for 28 of 36 cases, and for {share}% of the revenue lost or at risk."
+    explained = sum(cause["cost"]["value"] for cause in report["causes"])
+    coverage = f"Causes are known for 28 of 36 cases, and for €{explained:,} of the €{report['all']['cost']['value']:,} lost or at risk in these cases."
     assert coverage in page.text and coverage in " ".join(company.output("report").split()) and "no cause recorded" in company.output("report")
     assert numbers(page.follow("No cause recorded")) == list(range(29, 37))
     assert total(page.follow("Read comments: delivery")) == 14
@@ -166,13 +166,13 @@ def test_every_view_shows_the_resolution_and_what_customers_confirmed(env: Env) 
     assert re.search(r"Customers confirmed 5 of 12 cases.*Did not reply: 4", report), report
     for page in (*pages, report):
         assert "Recovered100%" in page and re.search(r"Resolution overdue ?1 .*last 7 days 1.*29 days ago 1.*Time to resolve 240 h .*"
-                         r"Confirmed by customer 50%.*Reply rate 60%", page), page
+                         r"Confirmed by customer 50% 5 of 10 Reply rate 60% 6 of 10", page), page
     assert re.search(r"not closed: 2 \(resolution overdue: 1\).*confirmed by customer +50%.*reply rate +60%", text, re.DOTALL), text
     assert re.search(r"Asked to confirm: 10 .*Confirmed by customer: 5 .*“not resolved” at least once: 1.* "
                      r"1 resolution is overdue\. .* missed 1 resolution deadline\.", digest), digest
     assert "Nothing is overdue" not in digest
     [row] = spreadsheet(company.page("joe", "report", "export").body)
-    assert list(row.items())[-8:-5] == [("Recovery confirmed (%)", "50"), ("Answered (%)", "60"), ("Resolved the first time (%)", "83.3")]
+    assert list(row.items())[-9:-6] == [("Recovery confirmed (%)", "50"), ("Answered (%)", "60"), ("Resolved the first time (%)", "83.3")]
     assert row["Unresolved"] == "1"
     assert sorted(case["Status"] for case in spreadsheet(company.page("joe", "cases", "state=contacted&export").body)) == ["Contacted", "Unresolved"]
     assert company.output("cases", "--open").count("UNRESOLVED") == 1

@@ -448,7 +448,7 @@ def test_the_loop_closes_when_the_customer_says_so(env: Env, database: str) -> N
     browser("open", shop.page("joe").url)
     text = browser("follow", "Reports")
     assert re.search(r"Marked resolved\s+10\s+Asked to confirm\s+10\s+Confirmed by customer\s+9\s+Did not reply: 1\s+"
-                     r"Replied “not resolved” at least once: 1\. Of those who replied, 89% said yes the first time", text), text
+                     r"Replied “not resolved” at least once: 1\. Of the customers who replied, 8 of 9 said yes the first time", text), text
     assert shop.daemon.stop() == 0
 
 
