@@ -501,8 +501,8 @@ TEST(credentials, outside_of_systemd_are_explained)
         (void)unsetenv("CREDENTIALS_DIRECTORY");
         assert_int_equal(config_load(path_in("closedloopd.conf"), NOW, report, &config), -EINVAL);
         assert_non_null(strstr(said(),
-                               "credential \"crm\" could not be read: $CREDENTIALS_DIRECTORY is not set; systemd "
-                               "sets it for a unit with LoadCredential="));
+                               "credential \"crm\" could not be read because $CREDENTIALS_DIRECTORY is not set. Set it to "
+                               "the directory that contains the secrets, or use LoadCredential="));
 }
 
 /* The messages of a load in a container, which has its mounted secrets in "secrets". */
@@ -612,7 +612,7 @@ TEST(problems, beyond_a_thousand_are_counted)
         put_smallest();
         put("closedloopd.conf", buffer_text(&b).data);
         assert_null(load());
-        assert_non_null(strstr(said(), " more problems are not shown\n"));
+        assert_non_null(strstr(said(), "\nfurther problems not shown: "));
         assert_true(report->errors > PROBLEMS_MAX && report->count == PROBLEMS_MAX);
 }
 

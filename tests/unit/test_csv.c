@@ -91,20 +91,20 @@ TEST(rows, that_a_spreadsheet_adds_are_left_out)
 
 TEST(files, that_end_early_are_refused_where_they_begin)
 {
-        refuse(TEXT(""), 0, "the file is empty; its first row names the columns");
-        refuse(TEXT("\n,,\n"), 0, "the file is empty; its first row names the columns");
-        refuse(TEXT("id\n1\n\"2\n3\n"), 3, "the quote that opens here is not closed");
-        refuse(TEXT("id\n\""), 2, "the quote that opens here is not closed");
+        refuse(TEXT(""), 0, "the file is empty; its first row must contain the column headings");
+        refuse(TEXT("\n,,\n"), 0, "the file is empty; its first row must contain the column headings");
+        refuse(TEXT("id\n1\n\"2\n3\n"), 3, "missing closing quote");
+        refuse(TEXT("id\n\""), 2, "missing closing quote");
 }
 
 TEST(rows, that_are_too_wide_or_truncated_are_refused)
 {
         refuse(TEXT("id,name\n1,a\n2"), 3,
-               "the last row has 1 of 2 cells and no line end; the file seems to be truncated");
+               "the last row has only 1 of 2 cells and no final line break; the file seems to be truncated");
         refuse(TEXT("id,name\n1,a\n\n2"), 4,
-               "the last row has 1 of 2 cells and no line end; the file seems to be truncated");
+               "the last row has only 1 of 2 cells and no final line break; the file seems to be truncated");
         refuse(TEXT("id,name\n1,a,x\n"), 2,
-               "this row has 3 cells but the header has 2; put cells that contain the separator in quotes");
+               "this row has 3 cells, but the header has 2; put quotes around cells that contain the separator");
 }
 
 TEST(rows, around_the_table_are_skipped)
@@ -133,7 +133,7 @@ TEST(rows, of_great_width_are_counted_not_kept)
                 buffer_put_literal(&b, ",");
         buffer_put_literal(&b, "x\n");
         refuse(buffer_text(&b), 2,
-               "this row has 202 cells but the header has 2; put cells that contain the separator in quotes");
+               "this row has 202 cells, but the header has 2; put quotes around cells that contain the separator");
 }
 
 #define CASE(test) cmocka_unit_test_setup_teardown(test, setup, teardown)

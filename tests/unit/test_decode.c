@@ -135,7 +135,7 @@ static void work_is_bounded_and_corruption_is_named(void **state UNUSED)
         assert_string_equal(decoded((Text){ memset(arena_alloc(arena, 200000), 2, 200000), 200000 }),
                             "nested too deep");
         assert_decodes("\x04", "corrupt Avro record: union index out of range");
-        assert_decodes("\x00\x00", "corrupt Avro record: data continues after the value");
+        assert_decodes("\x00\x00", "corrupt Avro record: unexpected data after the value");
         schema_use(RECORD("\"R\""));
         assert_decodes("x", "nested too deep");
         schema_use(RECORD("{\"type\":\"array\",\"items\":\"null\"}"));
@@ -257,7 +257,7 @@ static void the_registry_decides_the_format_and_headers_come_first(void **state 
         format.registry_url = TEXT("http://r");
         assert_true(text_equal(record_missing_schema(&source, value, (RecordContext){ 0 }, arena), url));
         schema_cache_put_failure(url, SCHEMA_UNKNOWN, SCHEMA_EVER);
-        assert_string_equal(decoded(value), "unknown schema id 7");
+        assert_string_equal(decoded(value), "unknown schema ID 7");
         assert_true(schema_cache_compile_and_put(url, TEXT("{\"type\":\"AVRO\",\"schemas\":[\"\\\"int\\\"\"]}"),
                                                  SCHEMA_EVER));
         for (int i = 0; i < 1000; i++)
@@ -287,7 +287,7 @@ static void an_array_is_split_into_responses(void **state UNUSED)
         source.place_count = 1;
         assert_decodes("{\"r\":[],\"links\":[{\"next\":1}]}", "");
         assert_decodes("{\"r\":[],\"new\":{\"list\":[{\"r\":2}]}}",
-                       "the array at the source's split path is empty, but another one holds responses");
+                       "the array at the source's split path is empty, but another array contains responses");
         source.place_count = 0;
         format.uses_envelope = true;
         assert_decodes("{\"s\":1,\"r\":[{},2]}", "{\"_record\":{\"s\":1,\"r\":null}} 2");

@@ -116,31 +116,31 @@ static void a_path_that_is_no_path_is_refused_with_place_and_reason(void **state
                 { "a.", 2, "expected a key after the dot" },
                 { "a.[0]", 2, "expected a key after the dot" },
                 { "a.''", 2, "expected a key after the dot" },
-                { "a b", 1, "expected \".\" or \"[\"; a key with other characters is put in quotes" },
-                { "a[0]b", 4, "expected \".\" or \"[\"; a key with other characters is put in quotes" },
-                { "a]", 1, "expected \".\" or \"[\"; a key with other characters is put in quotes" },
-                { "a'b'", 1, "expected \".\" or \"[\"; a key with other characters is put in quotes" },
-                { "a\nb", 1, "expected \".\" or \"[\"; a key with other characters is put in quotes" },
-                { "'a", 0, "this quote is not closed" },
-                { "a.\"b''", 2, "this quote is not closed" },
+                { "a b", 1, "expected \".\" or \"[\"; put quotes around a key that contains special characters" },
+                { "a[0]b", 4, "expected \".\" or \"[\"; put quotes around a key that contains special characters" },
+                { "a]", 1, "expected \".\" or \"[\"; put quotes around a key that contains special characters" },
+                { "a'b'", 1, "expected \".\" or \"[\"; put quotes around a key that contains special characters" },
+                { "a\nb", 1, "expected \".\" or \"[\"; put quotes around a key that contains special characters" },
+                { "'a", 0, "missing closing quote" },
+                { "a.\"b''", 2, "missing closing quote" },
                 { "a[", 2, "expected a number, or key='text', in the brackets" },
                 { "a[]", 2, "expected a number, or key='text', in the brackets" },
                 { "a[*].b", 2, "expected a number, or key='text', in the brackets" },
-                { "{{a.b}}", 0, "a path begins with its first key, as in customer.id; leave this out" },
+                { "{{a.b}}", 0, "remove this prefix; a path begins with its first key, as in customer.id" },
                 { "a[-1]", 4, "expected \"=\" and the text to look for" },
                 { "a[key.=1]", 6, "expected a key after the dot" },
                 { "a[key]", 5, "expected \"=\" and the text to look for" },
                 { "a[key=]", 6, "expected the text to look for" },
-                { "a[key=']", 6, "this quote is not closed" },
+                { "a[key=']", 6, "missing closing quote" },
                 { "a[key=x", 7, "expected \"]\"" },
                 { "a[1", 3, "expected \"]\"" },
                 { "a[1x]", 3, "expected \"]\"" },
-                { "a[65536]", 2, "an index is at most 65535" },
-                { "a[99999999999999999999999999]", 2, "an index is at most 65535" },
-                { "a.b\xff", 0, "not UTF-8" },
-                { "$.customer.id", 0, "a path begins with its first key, as in customer.id; leave this out" },
-                { "$['a b'].c", 0, "a path begins with its first key, as in customer.id; leave this out" },
-                { "/customer/id", 0, "a path begins with its first key, as in customer.id; leave this out" },
+                { "a[65536]", 2, "the index is too large (limit: 65535)" },
+                { "a[99999999999999999999999999]", 2, "the index is too large (limit: 65535)" },
+                { "a.b\xff", 0, "the path is not valid UTF-8" },
+                { "$.customer.id", 0, "remove this prefix; a path begins with its first key, as in customer.id" },
+                { "$['a b'].c", 0, "remove this prefix; a path begins with its first key, as in customer.id" },
+                { "/customer/id", 0, "remove this prefix; a path begins with its first key, as in customer.id" },
         };
         for (size_t i = 0; i < COUNT_OF(cases); i++) {
                 Path path;
@@ -166,14 +166,14 @@ static void a_path_has_bounds(void **state UNUSED)
         buffer_put_literal(&b, ".b");
         assert_int_equal(path_parse(arena, buffer_text(&b), &path, &fault), -22);
         assert_int_equal(fault.offset, end);
-        assert_text(fault.message, "a path has at most 32 parts");
+        assert_text(fault.message, "the path has too many parts (limit: 32)");
 
         char *longest = arena_alloc(arena, PATH_BYTES_MAX + 1);
         memset(longest, 'k', PATH_BYTES_MAX + 1);
         assert_int_equal(path_parse(arena, (Text){ longest, PATH_BYTES_MAX }, &path, &fault), 0);
         assert_int_equal(path_parse(arena, (Text){ longest, PATH_BYTES_MAX + 1 }, &path, &fault), -22);
         assert_int_equal(fault.offset, PATH_BYTES_MAX);
-        assert_text(fault.message, "a path has at most 1024 bytes");
+        assert_text(fault.message, "the path is too long (limit: 1024 bytes)");
 }
 
 /* Every beginning of a good path either is one or says where it breaks off, inside itself. */

@@ -58,24 +58,24 @@ static void calendars_are_read_as_programs_write_them(void **state UNUSED)
                   "Time\nBEGIN:STANDARD\nDTSTART:16010101T000000\nTZOFFSETFROM:+0300\nTZOFFSETTO:+0300\nEND:"
                   "STANDARD\nEND:VTIMEZONE\n" EVENT("DTSTART;TZID=Arab Standard Time:20260301T080000\nDURATION:PT8H"),
                   "26-03-01 05Z+8" },
-                { EVENT("DTSTART;TZID=Mars:20260301T080000"), "event 1 is skipped: its time zone is not known" },
-                { EVENT(DAY("20260230")), "event 1 is skipped: there is no such date" },
-                { EVENT(DAY("20261225") "DTEND;VALUE=DATE:20261220"), "event 1 is skipped: it ends before it begins" },
+                { EVENT("DTSTART;TZID=Mars:20260301T080000"), "skipped event 1: its time zone is unknown" },
+                { EVENT(DAY("20260230")), "skipped event 1: its date does not exist" },
+                { EVENT(DAY("20261225") "DTEND;VALUE=DATE:20261220"), "skipped event 1: it ends before it begins" },
                 { EVENT(DAY("20261225") "RRULE:FREQ=SECONDLY"),
-                  "event 1 is skipped: its rule gives no day, or is one of hours" },
-                { EVENT(DAY("20261225") "RRULE:FREQ=YEARLI"), "event 1 is skipped: a date or rule of it cannot be "
-                                                              "read; a day is written DTSTART;VALUE=DATE:20261225" },
+                  "skipped event 1: its recurrence rule matches no day, or repeats more often than daily" },
+                { EVENT(DAY("20261225") "RRULE:FREQ=YEARLI"), "skipped event 1: it has an invalid date or recurrence "
+                                                              "rule; write a date as DTSTART;VALUE=DATE:20261225" },
                 { EVENT(DAY("20261225") "SUMMARY:F\xC3\r\n \xA9rias"), "26-12-25 00+24" },
                 { EVENT("DTSTART:19000101T000000\nRRULE:FREQ=DAILY;BYMONTH=2;BYMONTHDAY=30;BYSECOND=1,2"),
-                  "event 1 is skipped: its rule gives no day, or is one of hours" },
+                  "skipped event 1: its recurrence rule matches no day, or repeats more often than daily" },
                 { "BEGIN:VTIMEZONE\nTZID:X\nBEGIN:STANDARD\nDTSTART:16010101T000000\nTZOFFSETFROM:+0300\nTZOFFSETTO:+"
                   "0300\n"
                   "RRULE:FREQ=SECONDLY\nEND:STANDARD\nEND:VTIMEZONE\n" EVENT("DTSTART;TZID=X:20260301T080000"),
-                  "event 1 is skipped: its time zone is not known" },
+                  "skipped event 1: its time zone is unknown" },
                 { EVENT(DAY("20260230")) EVENT(DAY("20261225")),
-                  "26-12-25 00+24; event 1 is skipped: there is no such date" },
+                  "26-12-25 00+24; skipped event 1: its date does not exist" },
                 { EVENT("DTSTART;TZID=Mars:20260301T080000\nDTEND;TZID=Mars:20260302T080000"),
-                  "event 1 is skipped: its time zone is not known" },
+                  "skipped event 1: its time zone is unknown" },
                 { EVENT("DTSTART;TZID=W. Europe Standard Time:20260701T080000\nDURATION:PT8H"), "26-07-01 06Z+8" },
                 { EVENT("DTSTART;TZID=\"(UTC+01:00) Amsterdam, Berlin\":20260701T080000\nDURATION:PT8H"),
                   "26-07-01 06Z+8" },
@@ -91,7 +91,7 @@ static void calendars_are_read_as_programs_write_them(void **state UNUSED)
                 { EVENT(DAY("20201226") "RRULE:FREQ=YEARLY")
                           EVENT("RECURRENCE-ID;VALUE=DATE:20261226\nSEQUENCE:1\nSUMMARY:Abgesagt: frei"),
                   "27-12-26 00+24" },
-                { "BEGIN:VEVENT\n", "it is not one whole calendar, from BEGIN:VCALENDAR to END:VCALENDAR" },
+                { "BEGIN:VEVENT\n", "it is not a complete calendar from BEGIN:VCALENDAR to END:VCALENDAR" },
         };
         for (size_t i = 0; i < COUNT_OF(rows); i++)
                 assert_text(events_of(arena_textf(arena,
@@ -101,7 +101,7 @@ static void calendars_are_read_as_programs_write_them(void **state UNUSED)
                             rows[i][1]);
         assert_text(events_of(TEXT("BEGIN:VCALENDAR\n" EVENT(DAY("20261225") "SUMMARY:a\0b") "END:VCALENDAR")),
                     "26-12-25 00+24");
-        assert_true(text_starts(events_of(TEXT("<html>Please log in</html>")), TEXT("it is not one whole")));
+        assert_true(text_starts(events_of(TEXT("<html>Please log in</html>")), TEXT("it is not a complete")));
 }
 
 static Text event_with(const char *first, const char *more, int times)
@@ -119,9 +119,9 @@ static void what_would_take_hours_or_gigabytes_is_passed_over_or_refused(void **
         assert_text(events_of(event_with("", "DTEND:x\n", 500000)),
                     "it has more than 500000 values or 500 time zones; export a shorter period");
         assert_text(events_of(event_with("RDATE:20261201", ",20261202", 500)),
-                    "event 1 is skipped: it has over 2000 values or a line of over 500 values or 10000 bytes");
+                    "skipped event 1: it is too large (limits: 2000 values, and 500 values or 10000 bytes per line)");
         assert_text(events_of(event_with("", "RRULE:FREQ=DAILY\n", 100)),
-                    "event 1 is skipped: it gives more than 20000 dates");
+                    "skipped event 1: it has more than 20000 occurrences");
 }
 
 static void a_title_is_of_whom_it_names_in_full(void **state UNUSED)

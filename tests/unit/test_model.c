@@ -145,10 +145,10 @@ static void too_few_or_one_sided_labels_are_refused(void **state UNUSED)
         static const char *const cases[][2] = {
                 { "yes=14;no=14", "too few labelled comments: 28" },
                 { "=100", "too few labelled comments: 0" },
-                { "yes=200", "one-sided" },
+                { "yes=200", "unbalanced" },
                 { "yes=200;no=9", "\"yes\" (200), \"no\" (9)" },
                 { "x=50;=200", "An empty cell does not mean" },
-                { "a|b=100", "one-sided" },
+                { "a|b=100", "unbalanced" },
         };
         for (size_t i = 0; i < COUNT_OF(cases); i++) {
                 Examples examples = labelled(cases[i][0]);
@@ -292,8 +292,8 @@ static void mistakes_in_a_condition_are_explained(void **state UNUSED)
                   "\"complaint\" is not a label of the model; use one of complaint.no, complaint.yes" },
                 { "complaint.maybe > 0", "\"complaint.maybe\" is not a label" },
                 { "complaint.", "\"complaint.\" is not a label" },
-                { "complaint.'yes > 0", "this quote is not closed" },
-                { "complaint.yes >= 80", "a probability is between 0 and 1" },
+                { "complaint.'yes > 0", "missing closing quote" },
+                { "complaint.yes >= 80", "a probability must be between 0 and 1" },
                 { "complaint.yes", "\"complaint.yes\" is a number" },
                 { "complant", "did you mean \"complaint\"?" },
                 { "threatens_to_leave > 1", "\"threatens_to_leave\" is a flag" },

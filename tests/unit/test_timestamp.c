@@ -231,14 +231,14 @@ static void a_pattern_that_cannot_name_a_moment_is_refused(void **state UNUSED)
         } cases[] = {
                 { "%d.%m.%Y %Q", 9, "% must be followed by one of Y y m b d H I p M S f z %" },
                 { "%d.%m.%Y %H%", 11, "% must be followed by one of Y y m b d H I p M S f z %" },
-                { "%d.%m. %H:%M", 12, "a time needs its year: %Y or %y" },
-                { "%d.%Y %H:%M", 11, "a time needs its month: %m or %b" },
-                { "%m.%Y %H:%M", 11, "a time needs its day: %d" },
+                { "%d.%m. %H:%M", 12, "the pattern has no year; add %Y or %y" },
+                { "%d.%Y %H:%M", 11, "the pattern has no month; add %m or %b" },
+                { "%m.%Y %H:%M", 11, "the pattern has no day; add %d" },
                 { "%d.%m.%Y", 8,
-                  "a time needs its hour: %H or %I; where a survey keeps only the day, leave \"submitted\" out" },
-                { "%d.%m.%Y %I:%M", 14, "%I and %p go together: an hour up to 12, and AM or PM" },
-                { "%d.%m.%Y %H:%M %p", 17, "%I and %p go together: an hour up to 12, and AM or PM" },
-                { "", 0, "a time needs its year: %Y or %y" },
+                  "the pattern has no hour; add %H or %I. If the survey records only the date, do not map \"submitted\"" },
+                { "%d.%m.%Y %I:%M", 14, "%I (12-hour clock) and %p (AM or PM) must be used together" },
+                { "%d.%m.%Y %H:%M %p", 17, "%I (12-hour clock) and %p (AM or PM) must be used together" },
+                { "", 0, "the pattern has no year; add %Y or %y" },
         };
         TextFault fault;
         for (size_t i = 0; i < COUNT_OF(cases); i++) {

@@ -214,7 +214,7 @@ static Text explain_value(const Explanation *e, const Node *node, Truth truth)
         if (node->kind == NODE_EXISTS)
                 return TEXT("it has a value");
         if (node->kind == NODE_MATCHES)
-                return truth == TRUTH_UNKNOWN ? TEXT("the search takes too long")
+                return truth == TRUTH_UNKNOWN ? TEXT("the search timed out")
                        : truth == TRUTH_TRUE  ? TEXT("it matches")
                                               : TEXT("it does not match");
         if (value->type == VALUE_FLAG)
@@ -226,12 +226,12 @@ static Text explain_value(const Explanation *e, const Node *node, Truth truth)
         if (found)
                 return arena_join(e->arena,
                                   is_search ? TEXT("'")
-                                  : is_list ? TEXT("it has '")
+                                  : is_list ? TEXT("it contains '")
                                             : TEXT("it is '"),
                                   text_clip(e->arena, found->text, EXPLAINED_LITERAL_BYTES_MAX),
-                                  is_search ? TEXT("' is in it") : TEXT("'"));
+                                  is_search ? TEXT("' was found") : TEXT("'"));
         if (is_search)
-                return node->literal_count == 1 ? TEXT("not in it") : TEXT("none is in it");
+                return node->literal_count == 1 ? TEXT("not found") : TEXT("none was found");
         if (folded_find(node, value, e->r))
                 return TEXT("only the letter case differs");
         return is_list ? TEXT("no item matches") : TEXT("the value differs");

@@ -45,10 +45,10 @@ static void expected(Parser *p, const char *what)
         const Token *t = &p->token;
         Text found = token_found(p);
         if (t->kind == TOKEN_WORD && !word_is_reserved(t->value) && word_is_reserved(arena_lower(p->arena, t->value)))
-                scan_fault(p, t->start, TEXT_F " is written in lower case", TEXT_ARG(found));
+                scan_fault(p, t->start, TEXT_F " must be written in lower case", TEXT_ARG(found));
         else if (is_sign(p, ',') && t->start > 0 && t->end < p->source.len &&
                  char_is_digit(p->source.data[t->start - 1]) && char_is_digit(p->source.data[t->end]))
-                scan_fault(p, t->start, "a number has no comma; write 6.5 for a fraction, or 5000 for thousands");
+                scan_fault(p, t->start, "a number cannot contain a comma; write 6.5 for a decimal, or 5000 for thousands");
         else
                 scan_fault(p, t->start, "expected %s, found " TEXT_F, what, TEXT_ARG(found));
 }
@@ -56,7 +56,7 @@ static void expected(Parser *p, const char *what)
 static Node *node_new(Parser *p, NodeKind kind)
 {
         if (++p->nodes > NODES_MAX)
-                scan_fault(p, p->last_end, "more than %d conditions", NODES_MAX);
+                scan_fault(p, p->last_end, "too many conditions (limit: %d)", NODES_MAX);
         Node *node = arena_new_of(p->arena, Node);
         node->kind = kind;
         return node;
@@ -72,7 +72,7 @@ static void field_unknown(Parser *p)
                 suggestion_offer(&nearest, p->fields->models[i].name);
         suggestion_offer(&nearest, TEXT(THREAT_FIELD));
         if (word_is_reserved(arena_lower(p->arena, name)))
-                scan_fault(p, p->token.start, TEXT_F " is written in lower case", TEXT_ARG(found));
+                scan_fault(p, p->token.start, TEXT_F " must be written in lower case", TEXT_ARG(found));
         else if (nearest.nearest.data)
                 scan_fault(p, p->token.start, "unknown field " TEXT_F "; did you mean \"" TEXT_F "\"?", TEXT_ARG(found),
                            TEXT_ARG(nearest.nearest));
@@ -99,7 +99,7 @@ static void parse_field(Parser *p, Node *node, const char *what)
 /* What does not go with the type of the clause's field. */
 static void type_fault(Parser *p, const Node *node, size_t offset, const char *why)
 {
-        scan_fault(p, offset, "\"" TEXT_F "\" is a %s: %s", TEXT_ARG(node->name), field_type_text(node->type), why);
+        scan_fault(p, offset, "\"" TEXT_F "\" is a %s field: %s", TEXT_ARG(node->name), field_type_text(node->type), why);
 }
 
 static void type_expected(Parser *p, const Node *node, const char *wanted)
@@ -113,11 +113,11 @@ static void check_text(Parser *p, const Node *node)
 {
         Text text = p->token.value;
         if (p->token.kind != TOKEN_TEXT)
-                type_expected(p, node, "a text in quotes");
+                type_expected(p, node, "a quoted string");
         else if (node->kind == NODE_CONTAINS && text.len == 0)
-                scan_fault(p, p->token.start, "an empty search text would match everything");
+                scan_fault(p, p->token.start, "an empty search string would match everything");
         else if (text.len == 0)
-                scan_fault(p, p->token.start, "an empty text counts as missing; write \"%sexists " TEXT_F "\"",
+                scan_fault(p, p->token.start, "an empty string counts as a missing value; write \"%sexists " TEXT_F "\"",
                            node->is_negated ? "" : "not ", TEXT_ARG(node->name));
         else if (node->kind == NODE_COMPARED && text_trim(text).len != text.len)
                 scan_fault(p, p->token.start, "values are trimmed, so leading or trailing spaces never match");
@@ -131,7 +131,7 @@ static Value parse_literal(Parser *p, const Node *node)
                 if (p->token.kind != TOKEN_NUMBER)
                         type_expected(p, node, "a number");
                 else if (node->model && !(literal.number >= 0 && literal.number <= 1))
-                        scan_fault(p, p->token.start, "a probability is between 0 and 1; write 0.8 for 80 %%");
+                        scan_fault(p, p->token.start, "a probability must be between 0 and 1; write 0.8 for 80%%");
         } else if (node->type == FIELD_TYPE_FLAG) {
                 literal = (Value){ .type = VALUE_FLAG, .flag = is_word(p, "yes") || is_word(p, "true") };
                 if (!literal.flag && !is_word(p, "no") && !is_word(p, "false"))
@@ -173,9 +173,9 @@ static void parse_compared(Parser *p, Node *node)
         node->comparisons = p->token.comparisons;
         node->is_negated = text_is(p->token.value, "!=");
         if (node->type == FIELD_TYPE_LIST)
-                type_fault(p, node, p->token.start, "use in or contains");
+                type_fault(p, node, p->token.start, "use \"in\" or \"contains\"");
         else if (node->property != PROPERTY_NONE && node->comparisons != COMPARE_EQUAL)
-                type_fault(p, node, p->token.start, "use =, != or in");
+                type_fault(p, node, p->token.start, "use =, != or \"in\"");
         else if (node->type == FIELD_TYPE_FLAG && node->comparisons != COMPARE_EQUAL)
                 type_fault(p, node, p->token.start, "use = or !=");
         const size_t sign_start = p->token.start;
@@ -183,8 +183,8 @@ static void parse_compared(Parser *p, Node *node)
         if (node->type == FIELD_TYPE_TEXT && node->comparisons != COMPARE_EQUAL)
                 type_fault(p, node, sign_start,
                            p->token.kind == TOKEN_TEXT && datetime_parse(p->token.value, DATE_ORDER_DAY_FIRST, &(DateTime){ 0 })
-                                   ? "dates cannot be compared; use matches, as in matches /^2027-0[1-3]/"
-                                   : "use = or !=, or give the field type = \"number\" in its source");
+                                   ? "dates cannot be compared; use \"matches\", as in matches /^2027-0[1-3]/"
+                                   : "use = or !=, or set type = \"number\" for the field in its source");
         parse_literals(p, node, false);
 }
 
@@ -201,7 +201,7 @@ static void parse_in(Parser *p, Node *node, size_t word_start)
 
 static void search_fault(Parser *p, const Node *node, size_t word_start, const char *what_it_does)
 {
-        scan_fault(p, word_start, "%s; \"" TEXT_F "\" is a %s", what_it_does, TEXT_ARG(node->name),
+        scan_fault(p, word_start, "%s, but \"" TEXT_F "\" is a %s field", what_it_does, TEXT_ARG(node->name),
                    field_type_text(node->type));
 }
 
@@ -209,7 +209,7 @@ static void parse_contains(Parser *p, Node *node, size_t word_start)
 {
         node->kind = NODE_CONTAINS;
         if (node->type != FIELD_TYPE_TEXT && node->type != FIELD_TYPE_LIST)
-                search_fault(p, node, word_start, "\"contains\" searches texts and lists");
+                search_fault(p, node, word_start, "\"contains\" needs a text or list field");
         parse_literals(p, node, accept_sign(p, '['));
 }
 
@@ -219,7 +219,7 @@ static void parse_matches(Parser *p, Node *node, size_t word_start)
         TextFault fault;
         node->kind = NODE_MATCHES;
         if (node->type != FIELD_TYPE_TEXT)
-                search_fault(p, node, word_start, "\"matches\" searches texts");
+                search_fault(p, node, word_start, "\"matches\" needs a text field");
         if (!is_sign(p, '/'))
                 expected(p, "a regular expression, such as /refund/i");
         Text pattern = scan_regex(p, &ignores_case);
@@ -228,7 +228,7 @@ static void parse_matches(Parser *p, Node *node, size_t word_start)
                         p->arena, arena_join(p->arena, ignores_case ? TEXT("(*UCP)(?i)") : TEXT(""), pattern).data);
         else if (!p->has_fault && regex_compile(p->arena, pattern, ignores_case, &node->regex, &fault) < 0)
                 scan_fault(p, (size_t)(pattern.data - p->source.data) + fault.offset,
-                           "in the regular expression: " TEXT_F, TEXT_ARG(fault.message));
+                           "invalid regular expression: " TEXT_F, TEXT_ARG(fault.message));
         const Text normal = p->has_fault ? pattern : typography_normalize_pattern(p->arena, pattern);
         if (normal.len == 0 || text_equal(normal, pattern) ||
             regex_compile(p->arena, normal, ignores_case, &node->normal_regex, &fault) < 0)
@@ -240,9 +240,9 @@ static void parse_matches(Parser *p, Node *node, size_t word_start)
 static void parse_alone(Parser *p, Node *node)
 {
         static const char *const needs[FIELD_TYPE_MAX] = {
-                [FIELD_TYPE_NUMBER] = "=, !=, <, <=, >, >= or in after it",
-                [FIELD_TYPE_TEXT] = "=, !=, in, contains or matches after it",
-                [FIELD_TYPE_LIST] = "in or contains after it",
+                [FIELD_TYPE_NUMBER] = "=, !=, <, <=, >, >= or \"in\" after it",
+                [FIELD_TYPE_TEXT] = "=, !=, \"in\", \"contains\" or \"matches\" after it",
+                [FIELD_TYPE_LIST] = "\"in\" or \"contains\" after it",
         };
         static const Value yes = { .type = VALUE_FLAG, .flag = true };
         if (node->type != FIELD_TYPE_FLAG)
@@ -320,7 +320,7 @@ static Node *parse_negation(Parser *p)
         if (!is_not && !is_sign(p, '('))
                 return parse_clause(p);
         if (++p->levels > LEVELS_MAX)
-                scan_fault(p, p->token.start, "nested deeper than %d levels", LEVELS_MAX);
+                scan_fault(p, p->token.start, "the condition is nested too deeply (limit: %d levels)", LEVELS_MAX);
         scan_next(p);
         Node *node = is_not ? parse_negation(p) : parse_expression(p);
         if (is_not)
@@ -365,10 +365,10 @@ static Node *parse_expression(Parser *p)
 static void check_source(Parser *p)
 {
         if (p->source.len > SOURCE_BYTES_MAX)
-                scan_fault(p, SOURCE_BYTES_MAX, "longer than %d bytes", SOURCE_BYTES_MAX);
+                scan_fault(p, SOURCE_BYTES_MAX, "the condition is too long (limit: %d bytes)", SOURCE_BYTES_MAX);
         for (Text rest = p->source; rest.len > 0 && !p->has_fault;)
                 if (text_next(&rest).is_broken)
-                        scan_fault(p, p->source.len - rest.len - 1, "not UTF-8");
+                        scan_fault(p, p->source.len - rest.len - 1, "the condition is not valid UTF-8");
 }
 
 static int parse_all(Parser p, Expr **ret, TextFault *reterr)
@@ -377,7 +377,7 @@ static int parse_all(Parser p, Expr **ret, TextFault *reterr)
         scan_next(&p);
         const Node *root = parse_expression(&p);
         if (p.token.kind != TOKEN_END)
-                expected(&p, "\"and\", \"or\" or the end");
+                expected(&p, "\"and\", \"or\" or the end of the condition");
         if (p.has_fault) {
                 *reterr = p.fault;
                 return -EINVAL;

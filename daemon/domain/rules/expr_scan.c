@@ -26,7 +26,7 @@ Text text_clip(Arena *arena, Text text, size_t bytes_max)
 Text token_found(const Parser *p)
 {
         if (p->token.kind == TOKEN_END)
-                return TEXT("the end");
+                return TEXT("the end of the condition");
         Text written = { p->source.data + p->token.start, p->token.end - p->token.start };
         return arena_textf(p->arena, "\"" TEXT_F "\"", TEXT_ARG(text_clip(p->arena, written, FOUND_BYTES_MAX)));
 }
@@ -97,7 +97,7 @@ static void scan_number(Parser *p, size_t at)
         }
         token_take(p, TOKEN_NUMBER, at);
         if (!text_number(p->token.value, &p->token.number))
-                scan_fault(p, p->token.start, TEXT_F " is not a number, or too large for one",
+                scan_fault(p, p->token.start, TEXT_F " is not a valid number, or is too large",
                            TEXT_ARG(token_found(p)));
 }
 
@@ -105,7 +105,7 @@ static void scan_text(Parser *p, size_t at)
 {
         Text value;
         if (!quoted_read(p->arena, p->source, &at, &value)) {
-                scan_fault(p, at, "this quote is not closed");
+                scan_fault(p, at, "missing closing quote");
                 return;
         }
         token_take(p, TOKEN_TEXT, at);
@@ -140,9 +140,9 @@ static void scan_comparison(Parser *p, size_t at)
                 i++;
         if (i == COUNT_OF(signs))
                 scan_fault(p, p->token.start,
-                           TEXT_F " is not a comparison; allowed are = != < <= > >=", TEXT_ARG(token_found(p)));
+                           "unknown operator " TEXT_F "; use =, !=, <, <=, > or >=", TEXT_ARG(token_found(p)));
         else if (signs[i].meant)
-                scan_fault(p, p->token.start, TEXT_F " is not a comparison; write \"%s\"", TEXT_ARG(token_found(p)),
+                scan_fault(p, p->token.start, "unknown operator " TEXT_F "; use \"%s\"", TEXT_ARG(token_found(p)),
                            signs[i].meant);
         else
                 p->token.comparisons = signs[i].comparisons;
@@ -184,7 +184,7 @@ Text scan_label(Parser *p)
                         end++;
                 label = (Text){ p->source.data + p->token.end + 1, end - p->token.end - 1 };
         } else if (!quoted_read(p->arena, p->source, &end, &label)) {
-                scan_fault(p, end, "this quote is not closed");
+                scan_fault(p, end, "missing closing quote");
         }
         p->token.end = end;
         return label;
@@ -198,9 +198,9 @@ Text scan_regex(Parser *p, bool *ret_ignores_case)
         *ret_ignores_case = char_at(p, end + 1) == 'i';
         size_t after = end + (*ret_ignores_case ? 2 : 1);
         if (end >= p->source.len)
-                scan_fault(p, p->token.start, "this regular expression is not closed; it ends with \"/\"");
+                scan_fault(p, p->token.start, "the regular expression has no closing \"/\"");
         else if (end == start)
-                scan_fault(p, start, "an empty regular expression matches every text");
+                scan_fault(p, start, "an empty regular expression matches everything");
         else if (char_is_letter(char_at(p, after)) || char_is_digit(char_at(p, after)))
                 scan_fault(p, after, "unknown flag \"%c\"; the only flag is i (ignore case)",
                            char_at(p, after));

@@ -24,7 +24,7 @@ static const KnownField KNOWN_FIELDS[FIELD_KNOWN_MAX] = {
         [FIELD_ID] = { "id", FIELD_TYPE_TEXT, "response ID; without it, duplicates are not detected",
                        "responseid answerid surveyresponseid submissionid" },
         [FIELD_SUBMITTED] = { "submitted", FIELD_TYPE_TEXT,
-                              "when the customer answered; without it, when it arrived in Kafka",
+                              "when the customer responded; defaults to when the response arrived in Kafka",
                               "submittedat submissiondate submissiontime timestamp completedat answeredat "
                               "responsedate" },
         [FIELD_CUSTOMER] = { "customer", FIELD_TYPE_TEXT,
@@ -32,24 +32,24 @@ static const KnownField KNOWN_FIELDS[FIELD_KNOWN_MAX] = {
                              "customerid customerno customernumber customerkey client clientid contactid" },
         [FIELD_NAME] = { "name", FIELD_TYPE_TEXT, "the customer's name",
                          "customername clientname contactname fullname" },
-        [FIELD_PHONE] = { "phone", FIELD_TYPE_TEXT, "the customer's telephone number",
+        [FIELD_PHONE] = { "phone", FIELD_TYPE_TEXT, "the customer's phone number",
                           "phonenumber customerphone telephone" },
-        [FIELD_EMAIL] = { "email", FIELD_TYPE_TEXT, "the customer's address; if empty, a customer ID that is one",
+        [FIELD_EMAIL] = { "email", FIELD_TYPE_TEXT, "the customer's email address; if it is empty, a customer ID that is an address is used",
                           "emailaddress customeremail" },
         [FIELD_ACCOUNT] = { "account", FIELD_TYPE_TEXT, "the customer's company", "accountname" },
-        [FIELD_TERRITORY] = { "territory", FIELD_TYPE_TEXT, "looked up in territories.csv by owner = \"territory\"",
+        [FIELD_TERRITORY] = { "territory", FIELD_TYPE_TEXT, "the customer's territory, which owner = \"territory\" looks up in territories.csv",
                               "territoryid territorycode territoryname salesterritory" },
-        [FIELD_DEPARTMENT] = { "department", FIELD_TYPE_TEXT, "department that the response concerns",
+        [FIELD_DEPARTMENT] = { "department", FIELD_TYPE_TEXT, "the department that the response concerns",
                                "departmentname" },
         [FIELD_TOUCHPOINT] = { "touchpoint", FIELD_TYPE_TEXT, "what the customer was asked about", "" },
         [FIELD_COMMENT] = { "comment", FIELD_TYPE_TEXT, "what the customer wrote",
                             "comments verbatim customercomment" },
         [FIELD_LANGUAGE] = { "language", FIELD_TYPE_TEXT, "the customer's language", "languagecode customerlanguage" },
-        [FIELD_NPS] = { "nps", FIELD_TYPE_NUMBER, "likelihood to recommend: 0 to 10", "npsscore npsrating npsvalue" },
-        [FIELD_CSAT] = { "csat", FIELD_TYPE_NUMBER, "customer satisfaction; set its scale",
+        [FIELD_NPS] = { "nps", FIELD_TYPE_NUMBER, "likelihood to recommend, from 0 to 10", "npsscore npsrating npsvalue" },
+        [FIELD_CSAT] = { "csat", FIELD_TYPE_NUMBER, "customer satisfaction score; requires a scale",
                          "csatscore csatrating csatvalue" },
-        [FIELD_CES] = { "ces", FIELD_TYPE_NUMBER, "customer effort; set its scale", "cesscore cesrating cesvalue" },
-        [FIELD_CONTACT_ME] = { "contact_me", FIELD_TYPE_FLAG, "whether they want to be called",
+        [FIELD_CES] = { "ces", FIELD_TYPE_NUMBER, "customer effort score; requires a scale", "cesscore cesrating cesvalue" },
+        [FIELD_CONTACT_ME] = { "contact_me", FIELD_TYPE_FLAG, "whether the customer wants a call",
                                "contactme maycontact callme" },
 };
 
@@ -182,7 +182,7 @@ static Text path_word(PathReader *p, const char *missing)
         } else if (quoted_read(p->arena, p->text, &end, &word)) {
                 p->at = p->text.data + end;
         } else {
-                path_fault(p, start, "this quote is not closed");
+                path_fault(p, start, "missing closing quote");
         }
         if (word.len == 0)
                 path_fault(p, start, missing);
@@ -209,7 +209,7 @@ static void path_brackets(PathReader *p, Segment *segment)
         int64_t index = 0;
         if (digits > 0) {
                 if (!text_integer((Text){ p->at, digits }, &index) || index > PATH_INDEX_MAX)
-                        path_fault(p, p->at, "an index is at most 65535");
+                        path_fault(p, p->at, "the index is too large (limit: 65535)");
                 *segment = (Segment){ .kind = SEGMENT_INDEX, .index = (size_t)index };
                 p->at += digits;
         } else {
@@ -228,7 +228,7 @@ static void path_brackets(PathReader *p, Segment *segment)
 static void path_segment(PathReader *p)
 {
         if (p->count == PATH_SEGMENTS_MAX) {
-                path_fault(p, p->at, "a path has at most 32 parts");
+                path_fault(p, p->at, "the path has too many parts (limit: 32)");
                 return;
         }
         Segment *segment = &p->segments[p->count++];
@@ -240,7 +240,7 @@ static void path_segment(PathReader *p)
         else if (sign == '[')
                 path_brackets(p, segment);
         else
-                path_fault(p, p->at - 1, "expected \".\" or \"[\"; a key with other characters is put in quotes");
+                path_fault(p, p->at - 1, "expected \".\" or \"[\"; put quotes around a key that contains special characters");
 }
 
 int path_parse(Arena *arena, Text text, Path *ret, TextFault *reterr)
@@ -249,8 +249,8 @@ int path_parse(Arena *arena, Text text, Path *ret, TextFault *reterr)
         static const char *const others[] = { "$.", "$[", "/", "{", "${" };
         for (size_t i = 0; i < COUNT_OF(others); i++)
                 if (text_starts(text, text_from(others[i]))) {
-                        *reterr = (TextFault){ .message = TEXT("a path begins with its first key, as in customer.id; "
-                                                               "leave this out") };
+                        *reterr = (TextFault){ .message = TEXT("remove this prefix; a path begins with its first "
+                                                               "key, as in customer.id") };
                         return -EINVAL;
                 }
         return path_parse_literally(arena, text, ret, reterr);
@@ -263,9 +263,9 @@ int path_parse_literally(Arena *arena, Text text, Path *ret, TextFault *reterr)
         PathReader p = { .arena = arena, .text = arena_text(arena, text) };
         p.at = p.text.data;
         if (text.len > PATH_BYTES_MAX)
-                path_fault(&p, p.at + PATH_BYTES_MAX, "a path has at most 1024 bytes");
+                path_fault(&p, p.at + PATH_BYTES_MAX, "the path is too long (limit: 1024 bytes)");
         if (!text_is_utf8(text))
-                path_fault(&p, p.at, "not UTF-8");
+                path_fault(&p, p.at, "the path is not valid UTF-8");
         do
                 path_segment(&p);
         while (!p.fault.message.data && p.at < p.text.data + p.text.len);

@@ -75,10 +75,10 @@ bool timestamp_pattern_read(Text pattern, const Zone *zone, Text text, WallTime 
 static const struct {
         const char *letters, *message;
 } NEEDED[] = {
-        { "Yy", "a time needs its year: %Y or %y" },
-        { "mb", "a time needs its month: %m or %b" },
-        { "d", "a time needs its day: %d" },
-        { "HI", "a time needs its hour: %H or %I; where a survey keeps only the day, leave \"submitted\" out" },
+        { "Yy", "the pattern has no year; add %Y or %y" },
+        { "mb", "the pattern has no month; add %m or %b" },
+        { "d", "the pattern has no day; add %d" },
+        { "HI", "the pattern has no hour; add %H or %I. If the survey records only the date, do not map \"submitted\"" },
 };
 
 int timestamp_pattern_check(Text pattern, TextFault *reterr)
@@ -87,7 +87,7 @@ int timestamp_pattern_check(Text pattern, TextFault *reterr)
         size_t count = 0;
         TextFault fault = { pattern.len, TEXT_NONE };
         if (pattern.len > PATTERN_BYTES_MAX) {
-                *reterr = (TextFault){ PATTERN_BYTES_MAX, TEXT("a pattern has at most 127 bytes") };
+                *reterr = (TextFault){ PATTERN_BYTES_MAX, TEXT("the pattern is too long (limit: 127 bytes)") };
                 return -EINVAL;
         }
         for (size_t i = 0; i < pattern.len; i++) {
@@ -103,7 +103,7 @@ int timestamp_pattern_check(Text pattern, TextFault *reterr)
                 if (!strpbrk(seen, NEEDED[i].letters))
                         fault.message = text_from(NEEDED[i].message);
         if (!fault.message.data && !strchr(seen, 'I') != !strchr(seen, 'p'))
-                fault.message = TEXT("%I and %p go together: an hour up to 12, and AM or PM");
+                fault.message = TEXT("%I (12-hour clock) and %p (AM or PM) must be used together");
         if (!fault.message.data)
                 return 0;
         *reterr = fault;

@@ -13,10 +13,10 @@ const char *date_read(Text text, DateOrder order, Arena *arena, DateTime *ret)
         if (datetime_order(text) != DATE_ORDER_UNKNOWN)
                 return "contradicts the date_order option";
         if (datetime_parse(text, DATE_ORDER_DAY_FIRST, &a) && datetime_parse(text, DATE_ORDER_MONTH_FIRST, &b))
-                return arena_textf(arena, "is ambiguous; write it as %s or %s (CSV files: see date_order)",
+                return arena_textf(arena, "is ambiguous; write it as %s or %s (for CSV files, you can set date_order instead)",
                                    iso_text(arena, &a), iso_text(arena, &b))
                         .data;
-        return "is not a date; write it as 2026-01-31";
+        return "is not a valid date; use the format 2026-01-31";
 }
 
 bool date_is_whole_day(const DateTime *t)
@@ -38,7 +38,7 @@ const char *date_parse(Text text, Arena *arena, int64_t *ret_days)
         if (fault)
                 return fault;
         if (!date_is_whole_day(&t))
-                return "has a time of day; only whole days are allowed here";
+                return "includes a time of day; give only the date";
         date_fix_open_end(&t);
         *ret_days = datetime_day(&t);
         return NULL;

@@ -27,9 +27,9 @@ static Text ambiguity_text(Text text, bool is_span, Civil clock, Arena *arena)
         return arena_textf(
                 arena,
                 "\"" TEXT_F
-                "\" is ambiguous, and was read as a %s. Write \"%02d:%02d\" for the time of day, or \"in " TEXT_F
-                "\" for a span from now",
-                TEXT_ARG(text), is_span ? "span from now" : "time of day", clock.hour, clock.minute, TEXT_ARG(text));
+                "\" is ambiguous and was read as a %s. Write \"%02d:%02d\" for a time of day, or \"in " TEXT_F
+                "\" for a duration",
+                TEXT_ARG(text), is_span ? "duration" : "time of day", clock.hour, clock.minute, TEXT_ARG(text));
 }
 
 static const char *day_read(Text text, const Zone *zone, WallTime since, Arena *arena, FutureTime *ret)
@@ -42,8 +42,8 @@ static const char *day_read(Text text, const Zone *zone, WallTime since, Arena *
                 *ret = (FutureTime){ zone_day_begins(zone, MAX_OF(day, INT64_C(2))), day, .is_day = true,
                                      .is_weekday = is_named && weekday_parse(text, 0) >= 0 };
         else if (!datetime_parse(text, DATE_ORDER_DAY_FIRST, &t) && !datetime_parse(text, DATE_ORDER_MONTH_FIRST, &t))
-                return "is not a time such as \"Fri 15:10\" or \"2026-11-20 15:10\", nor a span such as 2d or \"2 "
-                       "hours\"";
+                return "is neither a time, such as \"Fri 15:10\" or \"2026-11-20 15:10\", nor a duration, such as 2d "
+                       "or \"2 hours\"";
         return fault;
 }
 

@@ -25,7 +25,7 @@ enum {
         ORDINARY_EVENT_BYTES = 256 << 10,
 };
 
-static const char TOO_MANY_DATES[] = "it gives more than 100000 dates or takes more than 5 seconds to expand";
+static const char TOO_MANY_DATES[] = "its events have more than 100000 occurrences, or take more than 5 seconds to expand";
 
 /* A date that is taken out of the series with this UID. */
 typedef struct IcsException {
@@ -90,7 +90,7 @@ static Civil civil_of(IcsReader *r, icaltimetype t)
         if (civil_is_date(t.year, t.month, t.day))
                 return (Civil){ t.year,         (int8_t)t.month,  (int8_t)t.day,
                                 (int8_t)t.hour, (int8_t)t.minute, (int8_t)t.second };
-        r->fault = "there is no such date";
+        r->fault = "its date does not exist";
         return civil_from_us(0);
 }
 
@@ -101,7 +101,7 @@ static bool goes_on(IcsReader *r)
         if (r->is_exhausted)
                 r->fault = TOO_MANY_DATES;
         else if (r->events.count - r->dates_before > DATES_OF_EVENT_MAX)
-                r->fault = "it gives more than 20000 dates";
+                r->fault = "it has more than 20000 occurrences";
         return !r->fault;
 }
 
@@ -180,7 +180,7 @@ static IcsTime time_of(IcsReader *r, icalproperty *p, icaltimetype t)
         if (!own || !is_plain_zone(icaltimezone_get_component(own))) {
                 if (zone_guess(r, text_cut(text_from(name), TITLE_BYTES_MAX), &zone))
                         return (IcsTime){ zone_instant(zone, &local).us, false };
-                r->fault = "its time zone is not known";
+                r->fault = "its time zone is unknown";
                 return (IcsTime){ 0 };
         }
         const size_t zone_bytes = ZONE_CHANGE_BYTES * zone_changes_estimate(r, icaltimezone_get_component(own), t.year);
@@ -290,7 +290,7 @@ static void rule_follow(IcsReader *r, const IcsSeries *s, struct icalrecurrencet
         rule.count = 0;
         r->walk = is_of_days(&rule) ? icalrecur_iterator_new(rule, first) : NULL;
         if (!r->walk) {
-                r->fault = "its rule gives no day, or is one of hours";
+                r->fault = "its recurrence rule matches no day, or repeats more often than daily";
                 return;
         }
         for (icaltimetype t; left-- > 0 && !r->fault && !icaltime_is_null_time(t = icalrecur_iterator_next(r->walk));) {
@@ -386,7 +386,7 @@ static void event_read(IcsReader *r, const IcsVersion *version)
         if (r->fault || version->is_cancelled)
                 return;
         if (!s.start || has_lost_a_time(event)) {
-                r->fault = "a date or rule of it cannot be read; a day is written DTSTART;VALUE=DATE:20261225";
+                r->fault = "it has an invalid date or recurrence rule; write a date as DTSTART;VALUE=DATE:20261225";
                 return;
         }
         s.event = event_describe(r, event);
@@ -484,7 +484,7 @@ static void events_walk(IcsReader *r, void (*read)(IcsReader *r, const IcsVersio
                         continue;
                 if (r->skipped++ < WARNINGS_MAX)
                         r->events.warnings[r->events.warning_count++] =
-                                arena_textf(r->arena, "event %zu is skipped: %s", i + 1, r->fault);
+                                arena_textf(r->arena, "skipped event %zu: %s", i + 1, r->fault);
                 r->versions[i].is_dropped = true;
                 r->events.count = r->dates_before;
                 r->exception_count = exceptions_before;
@@ -530,7 +530,7 @@ const char *ics_read(Text content, WallTime from, WallTime until, Arena *arena, 
         library_objects_free(&r);
         if (r.skipped > WARNINGS_MAX)
                 r.events.warnings[r.events.warning_count++] =
-                        arena_textf(arena, "%zu more events are skipped", r.skipped - WARNINGS_MAX);
+                        arena_textf(arena, "further events skipped: %zu", r.skipped - WARNINGS_MAX);
         if (!r.fault)
                 *ret = r.events;
         return r.fault;

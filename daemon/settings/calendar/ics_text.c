@@ -12,7 +12,7 @@ enum {
         ZONES_MAX = 500,
 };
 
-static const char EVENT_TOO_LARGE[] = "it has over 2000 values or a line of over 500 values or 10000 bytes";
+static const char EVENT_TOO_LARGE[] = "it is too large (limits: 2000 values, and 500 values or 10000 bytes per line)";
 
 typedef struct IcsFilter {
         Arena *arena;

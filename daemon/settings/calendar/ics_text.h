@@ -8,7 +8,7 @@
 /* This property replaces all others in an event that exceeds a limit. Its value describes the limits. */
 #define ICS_OVERSIZED "X-CLOSEDLOOP-OVERSIZED"
 #define ICS_BUSY_STATUS "X-MICROSOFT-CDO-BUSYSTATUS"
-#define ICS_NOT_WHOLE "it is not one whole calendar, from BEGIN:VCALENDAR to END:VCALENDAR"
+#define ICS_NOT_WHOLE "it is not a complete calendar from BEGIN:VCALENDAR to END:VCALENDAR"
 #define ICS_TOO_MANY_VALUES "it has more than 500000 values or 500 time zones; export a shorter period"
 
 /* A component directly inside VCALENDAR, from its BEGIN line to its END line. */

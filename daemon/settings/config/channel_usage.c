@@ -24,8 +24,8 @@ void load_channel_usage(Loader *l)
                 const Channel *customers = l->config->customers.channel;
                 if (channel->is_sync && (channel->person_count > 0 || (customers && customers->original == channel)))
                         setting_error(l, setting_child(group, "sync"),
-                                      "a channel with sync sends no messages, so neither people.csv nor "
-                                      "customer_messages can name it");
+                                      "a sync channel sends no messages, so it cannot be used in people.csv or "
+                                      "customer_messages");
                 if (channel->person_count > 1 && !setting_child(group, "rate_limit")) {
                         channel->rate_messages = channel->driver->rate_messages;
                         channel->rate_window = span_times(SPAN_SECOND, channel->driver->rate_seconds);
@@ -62,12 +62,14 @@ void channel_warnings_write(const Config *config, Buffer *b)
                 Text place = arena_textf(b->arena, TEXT_F ":%u: warning: in channel \"" TEXT_F "\"",
                                          TEXT_ARG(group->file), group->line, TEXT_ARG(channel->name));
                 if (!recipients_can_record_call(config, channel) && channel->is_team)
-                        buffer_putf(b, "%s: people cannot respond from a team channel; add web (the case page)\n",
+                        buffer_putf(b,
+                                    "%s: people cannot record their calls from a team channel without the case page; "
+                                    "add the web section\n",
                                     place.data);
                 else if (!recipients_can_record_call(config, channel))
                         buffer_putf(b,
-                                    "%s: people cannot respond without a shell on this server; add %sinbox "
-                                    "(replies by e-mail) or web (the case page)\n",
+                                    "%s: people cannot record their calls without shell access to this server; add "
+                                    "%sinbox (email replies) or web (the case page)\n",
                                     place.data,
                                     driver_takes(channel->driver, TEXT("app_token")) ? "app_token (buttons), " : "");
                 if (channel->driver->warn && channel->person_count > 1 && !channel->is_team)

@@ -139,7 +139,7 @@ static void catch_all_check(Loader *l, const Setting *setting, Route *route)
         if (roster_has(roster, id, l->now)) {
                 if (all_leave(l, persons, count))
                         setting_warning(l, setting,
-                                        "owner %s of the last route has a last day (until) in people.csv; name a successor here",
+                                        "owner %s of the last route has an end date (until) in people.csv; name a successor here",
                                         quoted(l, id));
                 return;
         }
@@ -149,8 +149,8 @@ static void catch_all_check(Loader *l, const Setting *setting, Route *route)
                 l->config->absent_catch_all = id;
                 route->owner = substitute;
         }
-        const char *fault = has_row                    ? "is not active today, by the dates in people.csv"
-                            : roster_group(roster, id) ? "has no active member"
+        const char *fault = has_row                    ? "is not active today according to the dates in people.csv"
+                            : roster_group(roster, id) ? "has no active members"
                                                        : "is not in people.csv or groups.csv";
         if (substitute.data)
                 setting_warning(l, setting, "owner %s of the last route %s (%s gets its cases)", quoted(l, id), fault,
@@ -169,7 +169,7 @@ static void collect_routes(CrossCheck *c)
         const Setting *group = NULL;
         for (size_t i = 0; (group = loader_next(c->l, SECTION_ROUTE, group)); i++) {
                 const Route *route = &table->routes[i];
-                const char *reason = arena_textf(c->l->scratch, "route %zu names them", i + 1).data;
+                const char *reason = arena_textf(c->l->scratch, "they are named in route %zu", i + 1).data;
                 for (size_t j = 0; j < route->inform_count; j++)
                         party_must_be_reached(c, route->inform[j].name, reason);
                 if (route->owner_kind != ROUTE_OWNER_PARTY || !route->owner.data)
@@ -263,7 +263,7 @@ static DigestReader digest_reader_read(Loader *l, const Setting *group)
         };
         (void)digest_role_parse(setting_text(group, "role"), &reader.role);
         if (reader.unit.data && !roster_has_unit(&l->config->roster, reader.unit))
-                setting_fault(l, setting_get(group, "unit"), reader.unit, "nobody in people.csv has the unit %s (its digest is empty)",
+                setting_fault(l, setting_get(group, "unit"), reader.unit, "nobody in people.csv belongs to unit %s (its digest will be empty)",
                               quoted(l, reader.unit));
         if (reader.unit.data && reader.department.data)
                 setting_error(l, group, "a digest can have a unit or a department, but not both");
@@ -288,12 +288,12 @@ static void collect_digests(CrossCheck *c)
                 for (size_t i = 0; i < count; i++) {
                         reader.id = ids[i];
                         if (digest_reader(plan, ids[i]))
-                                setting_fault(l, group, ids[i], "%s gets a digest already: each person has one role (the first applies)",
+                                setting_fault(l, group, ids[i], "%s is listed for more than one digest (only the first applies)",
                                               quoted(l, ids[i]));
                         else if (!gets_mail(l, ids[i]))
                                 setting_fault(l, group, ids[i],
-                                              "digests are sent by email, and %s has no channel of type email (they "
-                                              "get none)",
+                                              "digests are sent by email, but %s has no email channel (they get no "
+                                              "digest)",
                                               quoted(l, ids[i]));
                         else
                                 readers[plan->reader_count++] = reader;
@@ -301,10 +301,10 @@ static void collect_digests(CrossCheck *c)
         }
         plan->asks_receipts = setting_flag(digest, "receipts");
         if (plan->asks_receipts && !setting_child(l->tree->main, "inbox"))
-                setting_error(l, setting_get(digest, "receipts"), "read receipts need the section inbox");
+                setting_error(l, setting_get(digest, "receipts"), "read receipts require the inbox section");
         if (!setting_child(l->tree->main, "web"))
                 setting_warning(l, digest,
-                                "without web a digest has no links, and nobody can say whether it is useful");
+                                "without the web section, digests have no links and readers cannot give feedback on them");
 }
 
 /* ---- ladders ---------------------------------------------------------------------------------------------------- */
@@ -334,7 +334,14 @@ static void vacancy_report(CrossCheck *c, const Setting *rung, RecipientKind kin
                               is_another(roster_party(roster, party_director(owner), l->now), owner) ||
                               (kind != RECIPIENT_DIRECTOR && is_another(roster_party(roster, party_manager(owner), l->now), owner));
         setting_fault(l, rung, party_id(owner), "tell \"%s\": %s %s %s (%s is notified)", recipient_kind_text(kind),
-                      quoted(l, party_id(owner)), lack, recipient_kind_text(kind), has_next ? "the next in line" : "nobody");
+                      quoted(l, party_id(owner)), lack, recipient_kind_text(kind), has_next ? "the next person in line" : "nobody");
+}
+
+/* Returns the escalation step as in: in policy "one-day", step 3 */
+static Text step_location(const Loader *l, const Setting *step)
+{
+        const Text context = text_from(setting_context(l, step));
+        return (Text){ context.data, context.len - strlen(": ") };
 }
 
 static void told_by_office(CrossCheck *c, const Setting *rung, RecipientKind kind, Party owner)
@@ -357,8 +364,8 @@ static void told_by_office(CrossCheck *c, const Setting *rung, RecipientKind kin
                 vacancy_report(c, rung, kind, owner, "is their own");
         } else if (!party.person || !c->reasons[party.person - l->config->roster.persons]) {
                 party_must_be_reached(c, id,
-                                      arena_textf(l->scratch, "%sthey are notified as %s of %s",
-                                                  setting_context(l, rung), office, quoted(l, party_id(owner)))
+                                      arena_textf(l->scratch, "they are notified as %s of %s " TEXT_F, office,
+                                                  quoted(l, party_id(owner)), TEXT_ARG(step_location(l, rung)))
                                               .data);
         }
 }
@@ -373,7 +380,7 @@ static void told_check(CrossCheck *c, const Setting *rung, const Recipient *reci
                 return;
         Party party = roster_party(&c->l->config->roster, recipient->name, c->l->now);
         if (party_is_somebody(party) && !is_another(party, owner))
-                setting_warning(c->l, rung, "tell %s: for their own cases, the next in line is notified instead",
+                setting_warning(c->l, rung, "tell %s: their own cases escalate to the next manager instead",
                               quoted(c->l, recipient->name));
 }
 
@@ -389,7 +396,8 @@ static void channel_check(CrossCheck *c, const Setting *setting, const Rung *run
                 setting_error(l, setting, "tell: channel %s has no fixed recipient; name a person who uses it",
                               quoted(l, name));
         } else if (channel->is_shared && rung->message != MESSAGE_ALERT) {
-                setting_error(l, setting, "tell: channel %s is shared and gets the alert only, never \"%s\"; for that, replace shared with team = true",
+                setting_error(l, setting, "tell: channel %s is shared, so it gets only alerts and not \"%s\"; "
+                                          "replace shared with team = true to allow that",
                               quoted(l, name), message_text(rung->message));
         }
 }
@@ -408,7 +416,7 @@ static void rung_check(CrossCheck *c, const Setting *group, const Rung *rung)
                 if (recipient.kind == RECIPIENT_PERSON || recipient.kind == RECIPIENT_GROUP)
                         party_must_be_reached(
                                 c, recipient.name,
-                                arena_textf(c->l->scratch, "%sthey are notified", setting_context(c->l, tell)).data);
+                                arena_textf(c->l->scratch, "they are notified " TEXT_F, TEXT_ARG(step_location(c->l, tell))).data);
                 const Roster *roster = &c->l->config->roster;
                 for (size_t j = 0; j < roster->person_count; j++)
                         if (c->owns_person[j])
@@ -451,17 +459,17 @@ static void person_check(const CrossCheck *c, size_t index)
         const char *fault = "no usable channel", *advice = "";
         const bool lacks_email = person->channel_count == 0 && roster_row_lacks_email(row);
         if (person->channel_count > 0) {
-                fault = "no usable channel that is not shared";
-                advice = "; to notify them in the room, replace shared with team = true";
+                fault = "no usable channel other than shared ones";
+                advice = ". To notify them in the shared channel, replace shared with team = true";
         } else if (lacks_email) {
                 fault = "no email address";
                 if (!row->cells[PERSON_EMAIL].data)
-                        advice = "; add a column \"email\", or set columns.people.email to the heading of the addresses";
+                        advice = ". Add an \"email\" column, or set columns.people.email to the heading of the column with the addresses";
         } else if (c->l->config->default_channel_count == 0 && text_is_empty(row->cells[PERSON_CHANNELS])) {
-                advice = "; name one in the column \"channels\", or set default_channels for everybody";
+                advice = ". Name one in the \"channels\" column, or set default_channels for everybody";
         }
         if (c->has_fallback)
-                row_fault(row, "%s, so their notifications go to the next person in line; %s%s", fault, c->reasons[index], advice);
+                row_fault(row, "%s, so their notifications go to the next person in line (%s)%s", fault, c->reasons[index], advice);
         else
                 row_error(row, "%s, %s because %s%s", fault, lacks_email ? "which they need" : "but they need one",
                           c->reasons[index], advice);
@@ -503,8 +511,8 @@ void check_people(Loader *l)
                 readers_collect(&c, l->tree->main, "operators", "they are an operator", &l->config->operator_count);
         if (all_leave(l, l->config->operators, l->config->operator_count))
                 setting_warning(l, setting_get(l->tree->main, "operators"),
-                                "every operator has a last day (until) in people.csv; after it, nobody is notified of "
-                                "problems");
+                                "every operator has an end date (until) in people.csv; after the last one, nobody "
+                                "will be notified of problems");
         collect_routes(&c);
         c.has_fallback = l->purpose.is_provisional || has_fallback(l);
         collect_signals(&c);
@@ -558,10 +566,12 @@ static void territories_warn(const Config *config, Buffer *b)
         for (size_t i = 0; i < config->source_count; i++)
                 is_mapped |= config->sources[i].place_of[FIELD_TERRITORY] != NULL;
         buffer_putf(b,
-                    "%s: warning: no route uses this table, so its owners get no cases. Add before the last route:\n"
-                    "    { when = \"exists territory\"; owner = \"territory\"; },\n%s",
+                    "%s: warning: no route uses this table, so its owners get no cases. Add this before the last "
+                    "route:\n"
+                    "    { when = \"exists territory\"; owner = \"territory\"; },\n"
+                    "%s",
                     setting_text(config->tree->main, "territories").data,
-                    is_mapped ? "" : "  and to the fields of the source:\n    territory = \"PATH\";\n");
+                    is_mapped ? "" : "  and add this to the source's fields:\n    territory = \"PATH\";\n");
 }
 
 static bool has_hours(const Config *config)
@@ -597,15 +607,15 @@ void config_write_unused(const Config *config, const Config *running, Buffer *b)
 {
         if (!has_hours(config) && (!running || has_hours(running)))
                 buffer_putf(b,
-                            TEXT_F ": warning: nobody has working hours, so reminders and escalations are also sent at night. "
-                                   "Add hours = \"Mo-Fr 09:00-17:00\"; or, if that is intended, hours = \"24/7\";\n",
+                            TEXT_F ": warning: nobody has working hours, so reminders and escalations are also sent "
+                            "at night. Add hours = \"Mo-Fr 09:00-17:00\", or hours = \"24/7\" if that is intended\n",
                             TEXT_ARG(config->tree->main->file));
         const Text owner = owner_without_hours(config);
         if (owner.data)
                 buffer_putf(b,
-                            TEXT_F ": warning: a policy's window is in working time, but nights and weekends count for "
-                                   "owners without working hours, such as \"" TEXT_F "\". Set a default: hours = "
-                                   "\"Mo-Fr 09:00-17:00\"; or, if that is intended, hours = \"24/7\";\n",
+                            TEXT_F ": warning: a policy's window is in working time, but nights and weekends count "
+                            "for owners without working hours, such as \"" TEXT_F "\". Add the default hours = "
+                            "\"Mo-Fr 09:00-17:00\", or hours = \"24/7\" if that is intended\n",
                             TEXT_ARG(config->tree->main->file), TEXT_ARG(owner));
         unread_scores_write(config, b);
         if (config->roster.territory_count > 0 && !routes_have_owner(&config->routes, ROUTE_OWNER_TERRITORY))
@@ -613,16 +623,16 @@ void config_write_unused(const Config *config, const Config *running, Buffer *b)
         if (config->roster.group_count > 0 && !uses_groups(config))
                 buffer_putf(
                         b,
-                        "%s: warning: no route, territory or policy names any of these groups; they get only cases and "
-                        "tasks that are given to them by hand\n",
+                        "%s: warning: no route, territory or policy uses these groups, so they get only cases and "
+                        "tasks that are assigned manually\n",
                         setting_text(config->tree->main, "groups").data);
         for (const Setting *s = config->tree->sections[SECTION_CHANNEL]->first; s; s = s->next) {
                 const Channel *channel = config_channel(config, setting_text(s, "name"));
                 if (channel && channel->person_count == 0 && !channel->is_sync && !is_mentioned(config->tree, channel->name))
                         buffer_putf(
                                 b,
-                                TEXT_F
-                                ":%u: warning: nothing uses channel \"%s\"; add %s\"channel:%s\" to tell in a policy\n",
+                                TEXT_F ":%u: warning: channel \"%s\" is not used; add %s\"channel:%s\" to tell in a "
+                                "policy\n",
                                 TEXT_ARG(s->file), s->line, channel->name.data,
                                 channel->is_shared ? "" : "it to the channels of a person in people.csv, or ",
                                 channel->name.data);

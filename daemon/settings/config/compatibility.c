@@ -118,18 +118,18 @@ static const struct {
 } CHANGES[] = {
         { has_case_sensitive_comparison, "=, != and in would ignore letter case" },
         { has_negated_text_test,
-          "tests such as != and not contains would hold for missing text in call rules and live routes" },
-        { maps_customer_id_and_contact_details,
-          "a phone number or email address would stand in for an empty customer ID" },
+          "tests such as != and \"not contains\" would be true for missing text in call rules and live routes" },
+        { maps_customer_id_and_contact_details, "a phone number or email address would replace an empty customer ID" },
         { has_more_than_two_routes, "the next matching route would replace an unknown owner" },
         { has_territory_code, "a territory such as 07-04 would match the rows 07 and 01-12" },
         { has_inform_route_without_policy_step,
-          "people in a route's inform would get the alert (now they get nothing)" },
+          "people in a route's inform list would get the alert (they currently get nothing)" },
         { has_label_without_in_alerts, "alerts would show the fields that have a label" },
         { team_channel_would_be_detected, "a chat channel that several people list would be a team channel" },
         { has_step_skipped_after_miss,
           "a reminder or request for help would be skipped after the missed-deadline message" },
-        { leaves_summary_unset, "daily repeats and most messages to managers would come as one daily summary" },
+        { leaves_summary_unset,
+          "daily reminders and most messages to managers would be combined into one daily summary" },
 };
 
 void compatibility_notice_write(const Config *config, Buffer *b)

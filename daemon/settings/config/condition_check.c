@@ -101,9 +101,8 @@ static void unread_scores_warn(const Config *config, const Setting *group, uint6
                 buffer_putf(b, "%s" TEXT_F, rest == scores ? "" : ", ",
                             TEXT_ARG(config->fields.fields[__builtin_ctzll(rest)].name));
         buffer_put_literal(
-                b,
-                ") to open a case, so its low scores alert nobody. Add a rule for this source's score; if it is only "
-                "for reports, give that rule then = \"note\"\n");
+                b, ") to open a case, so its low scores trigger no alerts. Add a rule for this source's score. If the "
+                   "score is only for reports, set then = \"note\" in that rule\n");
 }
 
 void unread_scores_write(const Config *config, Buffer *b)

@@ -103,7 +103,7 @@ Text config_policy_place(const Config *config, Text name, Arena *arena)
 void config_write(const Config *config, Buffer *b)
 {
         const ConfigTree *tree = config->tree;
-        buffer_put_literal(b, "# closedloopd " CLOSEDLOOP_VERSION ": the effective configuration, with the defaults\n");
+        buffer_put_literal(b, "# closedloopd " CLOSEDLOOP_VERSION ": the effective configuration, including defaults\n");
         for (const Setting *s = tree->main->first; s; s = s->next)
                 setting_write(s, true, 0, b);
         for (Section i = 0; i < SECTION_MAX; i++)

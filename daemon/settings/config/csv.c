@@ -133,8 +133,8 @@ static void unused_headings_report(const CsvReader *c)
         }
         if (unused.len > 0)
                 report_warning(c->report, c->file, c->scan.row_line,
-                               "ignoring extra columns: %s; to use one, name it in columns.%s; to ignore them without "
-                               "this warning, set columns = { %s = { }; };",
+                               "ignoring extra columns: %s. To use one, map it in columns.%s. To silence this "
+                               "warning, set columns = { %s = { }; };",
                                buffer_text(&unused).data, c->layout->name, c->layout->name);
 }
 
@@ -146,8 +146,8 @@ static const char *one_cell_fault(const CsvReader *c)
                 separators += strchr(",;\t", c->scan.cells[0].data[i]) != NULL;
         if (separators == 0 || separators + 1 < c->width)
                 return NULL;
-        return "the whole row is in one cell; import the file as text into the spreadsheet, with its separator, and save "
-               "it again";
+        return "the whole row is in one cell; import the file into your spreadsheet with the correct separator, and "
+               "save it again";
 }
 
 static void header_read(CsvReader *c)
@@ -168,8 +168,8 @@ static void header_read(CsvReader *c)
                 found += c->places[i].count;
         }
         if (found == 0) {
-                csv_error(c, "no column is named %s; put the headings (%s) in one of the first %d rows, or map your own "
-                             "in columns.%s",
+                csv_error(c, "found no column named %s; put the headings (%s) in one of the first %d rows, or map "
+                             "your own headings in columns.%s",
                           required_column_names(c), column_names(c), CSV_TITLE_ROWS_MAX, layout->name);
                 return;
         }
@@ -273,7 +273,7 @@ static const char *row_misfit(const CsvReader *c)
         if (s->used <= c->width)
                 return s->count < c->width ? one_cell_fault(c) : NULL;
         return arena_textf(c->arena,
-                           "this row has %zu cells but the header has %zu; put cells that contain the separator in quotes",
+                           "this row has %zu cells, but the header has %zu; put quotes around cells that contain the separator",
                            s->used, c->width)
                 .data;
 }
@@ -292,7 +292,7 @@ static void rows_read(CsvReader *c, CsvTable *table)
                         continue;
                 const char *fault = row_misfit(c);
                 if (c->scan.count < c->width && !c->scan.has_line_end)
-                        csv_error(c, "the last row has %zu of %zu cells and no line end; the file seems to be truncated",
+                        csv_error(c, "the last row has only %zu of %zu cells and no final line break; the file seems to be truncated",
                                   c->scan.count, c->width);
                 else if (fault && !c->layout->keeps_misfits)
                         csv_error(c, "%s", fault);
@@ -363,7 +363,7 @@ int csv_read(Arena *arena, Text file, Text content, const CsvLayout *layout, con
                 return -EINVAL;
         if (text.len > 0 && strchr("{[<", text.data[0])) {
                 report_error(report, file, 1,
-                             "the file holds a web server's response instead of a table; open it to see the error");
+                             "the file contains a web server's response instead of a table; open it to see the error");
                 return -EINVAL;
         }
         mapping_check(&c);
@@ -371,7 +371,7 @@ int csv_read(Arena *arena, Text file, Text content, const CsvLayout *layout, con
         if (csv_scan_row(&c.scan))
                 header_read(&c);
         else if (!c.scan.fault)
-                report_error(report, file, 0, "the file is empty; its first row names the columns");
+                report_error(report, file, 0, "the file is empty; its first row must contain the column headings");
         if (report->errors == errors_before)
                 rows_read(&c, &table);
         if (c.scan.fault)

@@ -10,7 +10,7 @@ enum {
         EDITS_ALWAYS_LISTED = 100,
 };
 
-static const char NOT_LISTED[] = "not listed, because of the memory limit";
+static const char NOT_LISTED[] = "not listed because of the memory limit";
 
 typedef struct Differ {
         Arena *arena;
@@ -271,8 +271,8 @@ static void tables_compare(Differ *d, ListId list, const ListTable *before, cons
         }
         if (i < was.count || j < is.count)
                 edit_append(d, (ConfigEdit){ list_name(list), text_from(list_name(list)),
-                                             arena_textf(d->arena, "%zu further old rows", was.count - i),
-                                             arena_textf(d->arena, "%zu further new rows", is.count - j), NOT_LISTED });
+                                             arena_textf(d->arena, "%zu more old rows", was.count - i),
+                                             arena_textf(d->arena, "%zu more new rows", is.count - j), NOT_LISTED });
 }
 
 /* ---- Other files ---- */
@@ -307,7 +307,7 @@ ConfigDiff config_diff(const Config *before, const Config *next, Arena *arena)
                 tables_compare(&d, i, &before->roster.tables[i], &next->roster.tables[i]);
         files_compare(&d, before->tree->files, next->tree->files);
         if (d.unlisted > 0)
-                edit_append(&d, (ConfigEdit){ "file", TEXT("further changes"), TEXT_NONE,
+                edit_append(&d, (ConfigEdit){ "file", TEXT("more changes"), TEXT_NONE,
                                               arena_textf(arena, "%zu", d.unlisted), NOT_LISTED });
         return d.diff;
 }

@@ -80,7 +80,7 @@ static void skip_comment(Grammar *g)
                 g->at += 2;
                 return;
         }
-        report_error(g->report, g->file, line_of(g, began), "the comment that begins here is not closed");
+        report_error(g->report, g->file, line_of(g, began), "this comment is not closed; add \"*/\"");
         g->is_over = true;
 }
 
@@ -259,17 +259,17 @@ static void slip_value(Grammar *g)
         if (is_in_list(g) && is_name(g) && *behind == '=')
                 slip(g, p.start, "named settings belong in { }, not in ( ) or [ ]");
         else if (p.kind == PIECE_OPEN)
-                slip(g, p.start, "the quote that opens here is not closed");
+                slip(g, p.start, "missing closing quote");
         else if (is_sign(g, "="))
-                slip(g, p.start, "one \"=\" is enough");
+                slip(g, p.start, "unexpected second \"=\"; remove it");
         else if (g->place == PLACE_NEXT && is_sign(g, ")]"))
                 slip(g, p.start, "trailing comma before this %s; remove the comma", shown(g, p));
         else if (p.kind == PIECE_END || p.kind == PIECE_SIGN)
-                slip(g, p.start, "a value is missing before this");
+                slip(g, p.start, "expected a value here");
         else if (is_below)
-                slip(g, g->name.start, "%s has no value; put a string in quotes, a group in { }", shown(g, g->name));
+                slip(g, g->name.start, "%s has no value; add a quoted string, or a group in { }", shown(g, g->name));
         else if (is_yes || is_no)
-                slip(g, p.start, "a boolean is true or false; write %s", is_yes ? "true" : "false");
+                slip(g, p.start, "a boolean must be true or false; write %s", is_yes ? "true" : "false");
         else
                 slip(g, p.start, "a string needs %s; write %s",
                      quote == 0   ? "quotes"
@@ -306,15 +306,15 @@ static void slip_after(Grammar *g)
         if (curved > 0)
                 slip(g, curved, "a string must end with a straight quote; write \" here");
         else if (v.kind == PIECE_TEXT && has_lines)
-                slip(g, v.start, "the quote that opens here is not closed on its line");
+                slip(g, v.start, "missing closing quote on this line");
         else if (v.kind == PIECE_TEXT && swallows_setting(g, v))
-                slip(g, v.start, "the quote that opens here is not closed before the \";\"");
+                slip(g, v.start, "missing closing quote before the \";\"");
         else if (v.kind == PIECE_TEXT)
-                slip(g, v.end - 1, "a double quote ends the string; use single quotes inside it: %s", meant);
+                slip(g, v.end - 1, "this double quote ends the string early; use single quotes inside a string: %s", meant);
         else if (v.kind == PIECE_WORD)
                 slip(g, v.start, "a string needs quotes; write %s", meant);
         else
-                slip(g, g->piece.start, "%s is unexpected here; is a \";\" or a \",\" missing before it?",
+                slip(g, g->piece.start, "unexpected %s; a \";\" or \",\" may be missing before it",
                      shown(g, g->piece));
 }
 
@@ -330,10 +330,10 @@ static void close_bracket(Grammar *g)
         else if (g->depth == 0)
                 slip(g, g->piece.start, "unmatched %s; remove it", shown(g, g->piece));
         else if (g->piece.kind == PIECE_END)
-                slip(g, opened, "the \"%c\" that opens here is never closed; write \"%c\" where it ends", opener,
+                slip(g, opened, "this \"%c\" is never closed; add the matching \"%c\"", opener,
                      closer);
         else if (g->text[g->piece.start] != closer)
-                slip(g, g->piece.start, "the \"%c\" of line %u is still open here; write \"%c\" before this", opener,
+                slip(g, g->piece.start, "the \"%c\" on line %u is still open; add \"%c\" here", opener,
                      line_of(g, opened), closer);
         else
                 g->depth--;
@@ -352,23 +352,23 @@ static void read_name(Grammar *g)
                 g->place = PLACE_EQUALS;
         } else if (g->piece.kind == PIECE_WORD && is_number(word) && g->piece.start > 0 &&
                    g->text[g->piece.start - 1] == ',') {
-                slip(g, g->piece.start - 1, "a number has a point, not a comma, as in 2.5");
+                slip(g, g->piece.start - 1, "use a decimal point instead of a comma, as in 2.5");
         } else if (is_sign(g, ";,")) {
-                slip(g, g->piece.start, "nothing precedes this %s; remove it", shown(g, g->piece));
+                slip(g, g->piece.start, "unexpected %s; remove it", shown(g, g->piece));
         } else if (stands_at(g, g->piece.start, "@include")) {
                 report_error(
                         g->report, g->file, line_of(g, g->piece.start),
-                        "@include is not read here; put the file into rules.d, policies.d, sources.d or channels.d "
-                        "(routes stay in closedloopd.conf)");
+                        "@include is not supported; put the file in rules.d, policies.d, sources.d or channels.d "
+                        "(routes must be in closedloopd.conf)");
                 g->is_over = true;
         } else if (dot) {
-                slip(g, g->piece.start, "%s is written " TEXT_F " = { %s = ...; };", shown(g, g->piece),
+                slip(g, g->piece.start, "write %s as " TEXT_F " = { %s = ...; };", shown(g, g->piece),
                      TEXT_ARG(((Text){ word.data, (size_t)(dot - word.data) })),
                      arena_text(g->report->arena, text_from_offset(word, (size_t)(dot + 1 - word.data))).data);
         } else if (g->piece.kind == PIECE_TEXT) {
-                slip(g, g->piece.start, "a name takes no quotes, as in name = \"value\";");
+                slip(g, g->piece.start, "a setting's name must not be quoted; write name = \"value\";");
         } else {
-                slip(g, g->piece.start, "a name is expected here, as in name = \"value\"; or name = { ... };");
+                slip(g, g->piece.start, "expected a setting name, as in name = \"value\"; or name = { ... };");
         }
 }
 
@@ -400,7 +400,7 @@ static void read_value(Grammar *g)
                         return;
                 if (is_too_large(word))
                         report_error(g->report, g->file, line_of(g, g->piece.start),
-                                     "the whole number " TEXT_F " is too large; at most 2147483647, or end it with L",
+                                     "the integer " TEXT_F " is too large (limit: 2147483647); add the suffix L for a 64-bit integer",
                                      TEXT_ARG(word));
                 else if (word_is_whole_value(g))
                         leading_zeros_remove(g);
@@ -415,13 +415,13 @@ static void read_after_element(Grammar *g)
         if (is_sign(g, ","))
                 g->place = PLACE_NEXT;
         else if (is_sign(g, ";"))
-                slip(g, g->piece.start, "items in ( ) or [ ] are separated by \",\", not by \";\"");
+                slip(g, g->piece.start, "separate items in ( ) or [ ] with \",\" instead of \";\"");
         else if (is_sign(g, ")]}") || g->piece.kind == PIECE_END)
                 close_bracket(g);
         else if (is_text && g->piece.start == g->value.end)
                 g->value.end = g->piece.end; /* doubled quotes: libconfig joins the two */
         else if (is_text || (is_sign(g, "([{") && g->value.kind == PIECE_END))
-                slip(g, g->piece.start, "a comma is missing before this");
+                slip(g, g->piece.start, "expected a comma here");
         else
                 slip_after(g);
 }
@@ -452,7 +452,7 @@ bool grammar_check(Text file, char *text, size_t len, Report *report)
                 else if (g.place == PLACE_EQUALS && g.runs_on)
                         slip_after(&g);
                 else if (g.place == PLACE_EQUALS)
-                        slip(&g, g.piece.start, "a \"=\" is missing between %s and this", shown(&g, g.name));
+                        slip(&g, g.piece.start, "expected \"=\" after %s", shown(&g, g.name));
                 else if (g.place != PLACE_AFTER)
                         read_value(&g);
                 else if (is_in_list(&g))

@@ -67,7 +67,7 @@ static bool file_collect(Loader *l, Text file, Section only)
         Setting *root = NULL;
         int r = loader_read(l, l->arena, file, CONFIG_BYTES_MAX, &content);
         if (r < 0)
-                report_error(l->report, file, 0, "could not be read: %s",
+                report_error(l->report, file, 0, "could not read the file: %s",
                              file_error_text(l->scratch, r, CONFIG_BYTES_MAX));
         else if (setting_read(l->arena, file, content, l->report, &root) < 0)
                 root = NULL;
@@ -84,14 +84,14 @@ static bool file_collect(Loader *l, Text file, Section only)
                         continue;
                 }
                 if (text_is(s->name, SECTIONS[SECTION_ROUTE].one) || text_is(s->name, SECTIONS[SECTION_ROUTE].many)) {
-                        report_error(l->report, s->file, s->line, "routes stay in closedloopd.conf, because their order matters");
+                        report_error(l->report, s->file, s->line, "routes must be in closedloopd.conf, because their order matters");
                         l->is_incomplete[SECTION_ROUTE] = true;
                         continue;
                 }
                 suggestion_offer(&nearest, text_from(SECTIONS[only].one));
                 suggestion_offer(&nearest, text_from(SECTIONS[only].many));
-                report_error(l->report, s->file, s->line, "unknown key %s%s; only %s belong in %s", quoted(l, s->name),
-                             suggestion_text(&nearest, l->scratch), SECTIONS[only].many, SECTIONS[only].folder);
+                report_error(l->report, s->file, s->line, "unknown key %s (only %s belong in %s)%s", quoted(l, s->name),
+                             SECTIONS[only].many, SECTIONS[only].folder, suggestion_text(&nearest, l->scratch));
         }
         for (Section i = 0; i < SECTION_MAX; i++)
                 l->is_incomplete[i] |= !root && (only == i || only == SECTION_MAX);
@@ -104,7 +104,7 @@ static void folder_look_beside(Loader *l, Section section)
         const SectionNames *names = &SECTIONS[section];
         Text wrong = arena_textf(l->scratch, "%s.d", names->folder ? names->one : names->many);
         if (access(loader_path(l, wrong).data, F_OK) == 0)
-                report_warning(l->report, wrong, 0, "ignored: %s belong in %s", names->many,
+                report_warning(l->report, wrong, 0, "this directory is ignored; %s belong in %s", names->many,
                                names->folder ? names->folder : "closedloopd.conf");
 }
 
@@ -114,7 +114,7 @@ static void folder_collect(Loader *l, Section section)
         FolderList list = { 0 };
         int r = loader_list(l, text_from(folder), &list);
         if (r < 0 && r != -ENOENT) {
-                report_error(l->report, text_from(folder), 0, "could not be listed: %s", strerror(-r));
+                report_error(l->report, text_from(folder), 0, "could not list the directory: %s", strerror(-r));
                 l->is_incomplete[section] = true;
         }
         for (size_t i = 0; i < list.count; i++) {
@@ -123,8 +123,8 @@ static void folder_collect(Loader *l, Section section)
                         /* An editor saves nps.conf as nps.conf.txt, and a rule is gone without a word. */
                         if (!name_is_put_aside(list.names[i]))
                                 report_warning(l->report, name, 0,
-                                               "ignored: only names that end in .conf are read. To disable the file, "
-                                               "add .off");
+                                               "this file is ignored because its name does not end in .conf; to "
+                                               "disable a file without this warning, add .off to its name");
                         continue;
                 }
                 (void)file_collect(l, name, section);
@@ -171,12 +171,12 @@ static void section_check(Loader *l, Section section)
                 const Setting **first = tsearch(s, &names, name_order);
                 must(first != NULL);
                 if (*first != s)
-                        setting_error(l, s, "a %s of this name is defined already, in " TEXT_F ":%u",
+                        setting_error(l, s, "a %s with this name is already defined in " TEXT_F ":%u",
                                       SECTIONS[section].one, TEXT_ARG((*first)->file), (*first)->line);
                 Text name = setting_text(s, "name");
                 if (is_channel ? !name_is_id(name) : !name_is_printable(name))
-                        setting_error(l, s, "a %s's name has %sat most %d bytes", SECTIONS[section].one,
-                                      is_channel ? "no white space, ':' or ',' and " : "", NAME_BYTES_MAX);
+                        setting_error(l, s, "a %s name must have %sat most %d bytes", SECTIONS[section].one,
+                                      is_channel ? "no spaces, colons or commas, and " : "", NAME_BYTES_MAX);
         }
         memory_bound_release(&hold);
         names_destroy(&names);
@@ -185,9 +185,9 @@ static void section_check(Loader *l, Section section)
         if (section == SECTION_ROUTE)
                 report_error(
                         l->report, l->main_file, 0,
-                        "no route is defined; the last one of routes must name a person or a group for every case");
+                        "no route is defined; add routes, and end it with a route that names a person or group for all cases");
         else
-                report_error(l->report, l->main_file, 0, "no %s is defined; %s belong here or in %s",
+                report_error(l->report, l->main_file, 0, "no %s is defined; add %s here or in %s",
                              SECTIONS[section].one, SECTIONS[section].many, SECTIONS[section].folder);
         l->is_incomplete[section] = true;
 }
@@ -234,7 +234,7 @@ static bool is_forbidden(Loader *l, const char *path)
         if (access(path, R_OK) == 0 || errno != EACCES)
                 return false;
         report_error(l->report, l->main_file, 0,
-                     "this user may not read it; run this as root (sudo), or as the service's user");
+                     "permission denied; run this command with sudo, or as the service's user");
         return true;
 }
 

@@ -117,7 +117,7 @@ const char *memory_shortage_text(Text file, Arena *arena)
                 { ".ics", "the calendar", "export a shorter period" },
                 { ".csv", "the table", "remove rows" },
                 { ".conf", "the configuration", "remove settings from this file" },
-                { ".d", "the configuration", "remove settings from this folder" },
+                { ".d", "the configuration", "remove settings from this directory" },
                 { "", "the file", "use a smaller one" },
         };
         const Text name = arena_lower(arena, file);
@@ -133,7 +133,9 @@ void loader_report_shortage(Loader *l)
 {
         const Text file = costliest_file(l);
         const char *advice =
-                is_reload(l) ? ". A reload holds the old and the new configuration; a restart needs less" : "";
+                is_reload(l)
+                        ? ". A reload keeps both the old and the new configuration in memory, so a restart needs less"
+                        : "";
         report_error(l->report, file, 0, "%s%s", memory_shortage_text(file, l->scratch), advice);
 }
 

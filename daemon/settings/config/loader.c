@@ -20,11 +20,11 @@ const Zone *loader_zone(Loader *l, Text name, const char **reterr_message)
         if (r == -ENOENT) {
                 Text nearest = report_wants_suggestions(l->report) ? zone_nearest(l->zones, name) : TEXT_NONE;
                 why = nearest.data ? arena_textf(l->scratch, "; did you mean %s?", quoted(l, nearest)).data
-                                   : "; a name such as \"Europe/Berlin\" is expected";
+                                   : "; use a name such as \"Europe/Berlin\"";
         } else if (r == -ENOPKG) {
-                why = "; the package tzdata-legacy has old names";
+                why = "; for old zone names, install the package tzdata-legacy";
         } else if (r == -ENOTDIR) {
-                why = " cannot be read; the package tzdata is missing";
+                why = " cannot be read; install the package tzdata";
         } else {
                 why = arena_textf(l->scratch, " could not be read: %s", strerror(-r)).data;
         }

@@ -154,15 +154,15 @@ static void check_type(Loader *l, Setting *s, const char *allowed)
 static void check_text(Loader *l, Setting *s)
 {
         if (s->type == SETTING_LIST && s->option)
-                bad(l, s, "must be one text, not a list (%s)", s->option->sentence);
+                bad(l, s, "must be a single string, not a list (%s)", s->option->sentence);
         else if (s->type != SETTING_TEXT)
-                check_type(l, s, "a text");
+                check_type(l, s, "a string");
         else if (text_is_empty(s->text))
                 bad(l, s, "is empty");
         else if (text_has_control(s->text))
-                bad(l, s, "holds control characters, such as a line feed");
+                bad(l, s, "contains control characters, such as a line break");
         else if (!text_is_utf8(s->text))
-                bad(l, s, "is not UTF-8");
+                bad(l, s, "is not valid UTF-8");
         else if (has_no_break_space(s->text, true))
                 setting_warning(l, s, TEXT_F " begins or ends with a non-breaking space, which counts as part of the value; remove it",
                                 TEXT_ARG(setting_key(l, s)));
@@ -177,7 +177,7 @@ static void check_texts(Loader *l, Setting *s)
 static void check_expression(Loader *l, Setting *s)
 {
         if (!text_is_utf8(s->text))
-                bad(l, s, "is not UTF-8");
+                bad(l, s, "is not valid UTF-8");
 }
 
 static void check_choice(Loader *l, Setting *s)
@@ -194,7 +194,7 @@ static void check_integer(Loader *l, Setting *s)
 {
         const Option *o = s->option;
         if ((double)s->integer < o->min || (double)s->integer > o->max)
-                bad(l, s, "%lld is outside %.0f..%.0f", (long long)s->integer, o->min, o->max);
+                bad(l, s, "%lld is out of range (%.0f to %.0f)", (long long)s->integer, o->min, o->max);
 }
 
 static bool is_number(const Setting *s)
@@ -211,7 +211,7 @@ static void check_number(Loader *l, Setting *s)
 static void check_numbers(Loader *l, Setting *s)
 {
         if (s->type != SETTING_LIST || setting_count(s) != 2 || !is_number(s->first) || !is_number(s->last))
-                bad(l, s, "must be two numbers, the smallest and the largest, such as [0, 10]");
+                bad(l, s, "must be two numbers, the minimum and the maximum, such as [0, 10]");
 }
 
 static const char *seconds_text(Arena *arena, double seconds)
@@ -219,21 +219,21 @@ static const char *seconds_text(Arena *arena, double seconds)
         return delay_text(arena, (Delay){ .kind = DELAY_ELAPSED, .span = { (int64_t)seconds * SPAN_SECOND.us } }).data;
 }
 
-#define DELAY_FORM "a text such as \"4 hours\""
+#define DELAY_FORM "a string such as \"4 hours\""
 
 static void check_delay(Loader *l, Setting *s)
 {
         const Option *o = s->option;
         Delay delay;
         if (!delay_parse(s->text, o->kind == OPTION_DELAY_OR_WINDOW, o->kind != OPTION_SPAN, &delay)) {
-                bad(l, s, "%s is not a duration; write %sa whole number and seconds, minutes, hours%s",
+                bad(l, s, "%s is not a valid duration; write %sa whole number followed by seconds, minutes, hours%s",
                     quoted(l, s->text), o->kind == OPTION_DELAY_OR_WINDOW ? "\"window\", or " : "",
                     o->kind == OPTION_SPAN ? " or days" : ", days, working hours or working days");
                 return;
         }
         double seconds = (double)delay.span.us / 1e6 + delay.days * 86400.0;
         if (delay.kind != DELAY_WINDOW && (seconds < o->min || seconds > o->max))
-                bad(l, s, "%s is outside %s..%s", quoted(l, s->text), seconds_text(l->scratch, o->min),
+                bad(l, s, "%s is out of range (%s to %s)", quoted(l, s->text), seconds_text(l->scratch, o->min),
                     seconds_text(l->scratch, o->max));
 }
 
@@ -242,8 +242,8 @@ static void check_period(Loader *l, Setting *s)
         Period period;
         if (!period_parse(s->text, &period))
                 bad(l, s,
-                    "%s is not a period; write \"for ever\", or a whole number and days, months or years, from 1 day "
-                    "to 100 years",
+                    "%s is not a valid period; write \"for ever\", or a whole number followed by days, months or "
+                    "years (1 day to 100 years)",
                     quoted(l, s->text));
 }
 
@@ -262,7 +262,7 @@ static void check_bytes(Loader *l, Setting *s)
         if (s->type != SETTING_INTEGER && (s->type != SETTING_TEXT || !bytes_parse(s->text, &bytes)))
                 bad(l, s, "must be a size such as \"256 KiB\"; the units are bytes, KiB, MiB and GiB");
         else if ((double)bytes < s->option->min || (double)bytes > s->option->max)
-                bad(l, s, "is outside %s..%s", bytes_text(l->scratch, s->option->min),
+                bad(l, s, "is out of range (%s to %s)", bytes_text(l->scratch, s->option->min),
                     bytes_text(l->scratch, s->option->max));
 }
 
@@ -306,24 +306,24 @@ static const struct {
 } KINDS[OPTION_KIND_MAX] = {
         [OPTION_GROUP] = { "group", check_group, "a group { }", SETTING_GROUP },
         [OPTION_GROUPS] = { "groups", check_groups },
-        [OPTION_TEXT] = { "text", check_text },
-        [OPTION_TEXTS] = { "list of texts", check_texts, "a list of texts", SETTING_LIST, true },
-        [OPTION_EXPRESSION] = { "condition", check_expression, "a text with a condition", SETTING_TEXT },
+        [OPTION_TEXT] = { "string", check_text },
+        [OPTION_TEXTS] = { "list of strings", check_texts, "a list of strings", SETTING_LIST, true },
+        [OPTION_EXPRESSION] = { "condition", check_expression, "a string with a condition", SETTING_TEXT },
         [OPTION_CHOICE] = { "", check_choice },
         [OPTION_FLAG] = { "boolean", NULL, "true or false", SETTING_FLAG },
         [OPTION_INTEGER] = { "integer", check_integer, "a whole number", SETTING_INTEGER },
         [OPTION_NUMBER] = { "number", check_number },
         [OPTION_NUMBERS] = { "two numbers", check_numbers },
         [OPTION_SPAN] = { "duration", check_delay, DELAY_FORM, SETTING_TEXT },
-        [OPTION_DELAY] = { "duration (also working)", check_delay, DELAY_FORM, SETTING_TEXT },
-        [OPTION_DELAY_OR_WINDOW] = { "duration (also working, or \"window\")", check_delay, DELAY_FORM, SETTING_TEXT },
-        [OPTION_PERIOD] = { "days, months, years, or \"for ever\"", check_period, "a text such as \"13 months\"",
+        [OPTION_DELAY] = { "duration, also in working time", check_delay, DELAY_FORM, SETTING_TEXT },
+        [OPTION_DELAY_OR_WINDOW] = { "duration, also in working time, or \"window\"", check_delay, DELAY_FORM, SETTING_TEXT },
+        [OPTION_PERIOD] = { "days, months, years, or \"for ever\"", check_period, "a string such as \"13 months\"",
                             SETTING_TEXT },
-        [OPTION_VALUE] = { "number, text or boolean" },
+        [OPTION_VALUE] = { "number, string or boolean" },
         [OPTION_BYTES] = { "size", check_bytes },
         [OPTION_SECRET] = { "secret", check_secret },
-        [OPTION_TEXT_OR_SECRET] = { "text or secret", check_secret, .or_text = true },
-        [OPTION_TEXT_OR_GROUP] = { "text or group", check_group, "a text or a group { }", SETTING_GROUP, true },
+        [OPTION_TEXT_OR_SECRET] = { "string or secret", check_secret, .or_text = true },
+        [OPTION_TEXT_OR_GROUP] = { "string or group", check_group, "a string or a group { }", SETTING_GROUP, true },
 };
 
 static void check_value(Loader *l, Setting *s)
@@ -435,7 +435,7 @@ static void report_unknown(Loader *l, Setting *s, const char *path)
         if (!hint && (!nearest.nearest.data || nearest.distance > 1) && *elsewhere_hint(arena, s->name))
                 hint = elsewhere_hint(arena, s->name);
         if (text_is(s->name, "policy") && strcmp(path, "route") == 0)
-                hint = "; a rule selects the policy, a route only the owner";
+                hint = "; the policy is chosen by a rule, and a route chooses only the owner";
         s->is_bad = true;
         setting_error(l, s, "unknown key %s%s", report_quote(arena, setting_key(l, s)),
                       hint ? hint : suggestion_text(&nearest, arena));
@@ -447,7 +447,7 @@ static void check_child(Loader *l, Setting *s, const Setting *group, const char 
         if (!o)
                 report_unknown(l, s, path);
         else if (row_use(l, o, group, path) == USE_NONE)
-                bad(l, s, "is only for %.*s %s", (int)strcspn(o->only, "="), o->only,
+                bad(l, s, "applies only with %.*s = %s", (int)strcspn(o->only, "="), o->only,
                     only_text(o, l->drivers, l->scratch));
         else
                 check_value(l, s);

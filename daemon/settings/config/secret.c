@@ -68,7 +68,7 @@ bool credential_copy_is_stale(const CredentialCopy *copy)
 static bool credential_name_check(Loader *l, const Setting *where, Text name, const char *what)
 {
         if (memchr(name.data, '/', name.len) || text_starts(name, TEXT(".")))
-                return fail(l, where, "%s has a name that is not a valid file name", what);
+                return fail(l, where, "%s is not a valid file name", what);
         return true;
 }
 
@@ -91,8 +91,8 @@ static const char *credential_path(Loader *l, const Setting *where, Text name, c
                 return NULL;
         if (!folder) {
                 setting_error(l, where,
-                              "%s could not be read: $CREDENTIALS_DIRECTORY is not set; systemd sets it for a unit "
-                              "with LoadCredential=, otherwise set it to the directory of the secrets",
+                              "%s could not be read because $CREDENTIALS_DIRECTORY is not set. Set it to the "
+                              "directory that contains the secrets, or use LoadCredential= under systemd",
                               what);
                 return NULL;
         }
@@ -127,7 +127,7 @@ static const char *read_hint(const Loader *l, const char *path, const Secret *se
                                    original.data).data;
         /* Of root-only files, a running service sees only the copies that systemd made when it started. */
         return arena_textf(l->scratch,
-                           "; under systemd, a new credential in %s needs the group closedloop and mode 0440, or "
+                           ". Under systemd, give a new credential in %s the group closedloop and mode 0440, or run "
                            "systemctl restart closedloopd",
                            loader_path(l, TEXT("credentials")).data).data;
 }
@@ -181,7 +181,7 @@ static bool value_read(Loader *l, const Setting *where, const char *key, Secret 
                 return fail(l, where, "%s could not be read: %s: %s%s", what, path,
                             file_error_text(l->scratch, r, SECRET_BYTES_MAX), read_hint(l, path, secret, r));
         if (path && secret->kind == SECRET_FILE && file_is_public(path))
-                setting_warning(l, where, "%s can be read by everybody on this machine", what);
+                setting_warning(l, where, "%s is readable by all users on this machine; restrict its permissions", what);
         if (path)
                 secret->path = arena_text(l->arena, text_from(path));
         return path != NULL;
@@ -258,7 +258,7 @@ bool secret_read(Loader *l, const Setting *group, const char *name, Secret *ret)
                 if (text_is_empty(secret.value))
                         return fail(l, where, "%s: the secret is empty%s", key, place.data);
                 if (text_has_control(secret.value))
-                        return fail(l, where, "%s: the secret holds control characters; it must be one line%s", key, place.data);
+                        return fail(l, where, "%s: the secret must be a single line without control characters%s", key, place.data);
                 secret.value = arena_text(l->arena, secret.value);
                 Config *c = l->config;
                 c->secrets = arena_grow(l->arena, c->secrets, c->secret_count, &c->secret_capacity, sizeof(Secret));

@@ -11,9 +11,9 @@
 static const char *const setting_type_texts[SETTING_TYPE_MAX] = {
         [SETTING_GROUP] = "a group { }",
         [SETTING_LIST] = "a list",
-        [SETTING_TEXT] = "a text",
+        [SETTING_TEXT] = "a string",
         [SETTING_INTEGER] = "a whole number",
-        [SETTING_NUMBER] = "a number with decimals",
+        [SETTING_NUMBER] = "a decimal number",
         [SETTING_FLAG] = "true or false",
 };
 DEFINE_TEXT(SettingType, setting_type)
@@ -79,11 +79,11 @@ static void syntax_report(Text file, Text content, const config_t *parsed, Repor
         unsigned line = (unsigned)MAX_OF(config_error_line(parsed), 1);
         Text reason = text_from(config_error_text(parsed));
         const char *hint =
-                "; something is wrong here or shortly before, such as a missing \";\", \",\", quote or bracket";
+                "; check for a missing \";\", \",\", quote or bracket here or just before";
         if (text_is(reason, "duplicate setting name"))
                 hint = "; a name may appear only once in its group";
         else if (text_is(reason, "mismatched element type in array"))
-                hint = "; items in [ ] must have the same type; use ( ) to mix types";
+                hint = "; use ( ) instead of [ ] to mix types";
         Text text = line_text(content, line);
         const char *caret = report_caret(report->arena, text, 0);
         /* No column is known, so the last line, the caret's, is left out. */

@@ -139,11 +139,11 @@ static const char *authority_fault(Text authority)
         if (text_is_empty(authority))
                 return "has no host";
         if (memchr(authority.data, '@', authority.len))
-                return "must not hold a user name or a password";
+                return "must not contain a username or password";
         if (!host_split(authority, &host, &port, &is_ipv6) || !host_is_good(host, is_ipv6))
                 return "has an invalid host name or address";
         if (port.data && !port_is_good(port, 1))
-                return "has a port that is not in 1..65535";
+                return "has an invalid port; use 1 to 65535";
         return NULL;
 }
 
@@ -154,7 +154,7 @@ const char *url_fault(Text url, const char *schemes, bool has_path, Arena *arena
         if (url.len > URL_BYTES_MAX)
                 return "is longer than 2048 bytes";
         if (has_bad_character(url))
-                return "holds a character that no URL has, such as a space";
+                return "contains a character that is not allowed in a URL, such as a space";
         if (scheme_len == 0)
                 return buffer_text(&b).data;
         Text authority = authority_of(url, scheme_len);
@@ -163,9 +163,9 @@ const char *url_fault(Text url, const char *schemes, bool has_path, Arena *arena
                 return fault;
         Text path = text_from_offset(url, scheme_len + authority.len);
         if (!has_path && !text_is_empty(path) && !text_is(path, "/"))
-                return "must end after the host and the port";
+                return "must contain only a host and port, without a path";
         if (memchr(url.data, '#', url.len))
-                return "holds a \"#\"; what follows it is never sent";
+                return "must not contain \"#\", because the part after it is never sent";
         return NULL;
 }
 

@@ -56,7 +56,7 @@ static const Channel *channel_of(const Config *config, const Setting *group)
 static const char *team_conflict_reason(const Config *config, const Channel *channel)
 {
         if (channel->is_shared)
-                return "shared; keep team if people get their own notifications there, or shared for anonymous news";
+                return "shared; use team if people get their own notifications there, or shared for anonymous updates";
         if (channel->is_direct)
                 return "direct; use one channel for direct messages and another for the team";
         if (channel->is_sync)
@@ -64,9 +64,9 @@ static const char *team_conflict_reason(const Config *config, const Channel *cha
         if (channel->driver->is_mail)
                 return "email, which goes to each person's own address";
         if (channel->driver->lookup && !channel->to.data)
-                return "direct messages; add room, such as room = \"C012AB3CD\"";
+                return "direct messages; set room, as in room = \"C012AB3CD\"";
         if (config->customers.channel && config->customers.channel->original == channel)
-                return "customer_messages.channel; give the customers a channel of their own";
+                return "customer_messages.channel; use a separate channel for customers";
         return NULL;
 }
 
@@ -240,8 +240,8 @@ void team_warnings_write(const Config *config, WallTime now, Buffer *b)
                 const int readers = implicit_team_readers_count_up_to_two(config, group);
                 if (readers > 1 && !channel->is_team)
                         buffer_putf(b,
-                                    TEXT_F ":%u: warning: in channel \"" TEXT_F "\": several people read it, but its "
-                                           "messages name no recipient%s; add team = true\n",
+                                    TEXT_F ":%u: warning: in channel \"" TEXT_F "\": several people read this "
+                                           "channel, but its messages name no recipient%s; add team = true\n",
                                     TEXT_ARG(group->file), group->line, TEXT_ARG(channel->name),
                                     has_credentials ? " and let any reader act as that person" : "");
                 if (channel->is_team)
@@ -254,10 +254,10 @@ void team_warnings_write(const Config *config, WallTime now, Buffer *b)
                 if (wall_before(now, person->until) && person_is_team_only(config, person))
                         name_add(&people, person->id);
         }
-        names_write("notice: channels that only one person lists get that person's links; set team = true if others "
-                    "read them, or else team = false: ",
+        names_write("notice: these channels are listed by only one person and get that person's links (set team = "
+                    "true if others read them, or team = false if not): ",
                     &single, "\n", b);
-        names_write("notice: people who have only a team channel get no sign-in links, digests, review lists, "
-                    "signals or improvements: ",
+        names_write("notice: these people have only a team channel, so they get no sign-in links, digests, review "
+                    "lists, signals or improvements: ",
                     &people, "\n", b);
 }

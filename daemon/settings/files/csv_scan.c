@@ -45,7 +45,7 @@ static Text quoted_cell_take(CsvScanner *s)
                 }
                 lines += s->rest.data[i] == '\n';
         }
-        s->fault = "the quote that opens here is not closed";
+        s->fault = "missing closing quote";
         s->is_in_quote = true;
         return TEXT("");
 }
@@ -63,7 +63,7 @@ static Text cell_take(CsvScanner *s)
         /* Text follows the closing quote. In a cell like `"Joe" Marsh`, the quotes are part of the value. But if
          * they enclose a separator, a closing quote is missing. */
         if (memchr(cell.data, s->separator, cell.len) || text_has_control(cell))
-                s->fault = "text follows the closing quote of a cell; inside a cell, write a quote twice";
+                s->fault = "unexpected text after a cell's closing quote; write a quote inside a cell as two quotes";
         return (Text){ start, (size_t)(s->rest.data - start) };
 }
 

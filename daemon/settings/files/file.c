@@ -95,7 +95,7 @@ Text file_decode(Arena *arena, Text name, Text bytes, Report *report)
         unsigned line = text_undecodable_line(bytes);
         if (line > 0)
                 report_warning(report, name, line,
-                               "unknown text encoding, read as Windows-1252; save the file as UTF-8");
+                               "unknown text encoding, assuming Windows-1252; save the file as UTF-8");
         Text text = text_decode(arena, bytes);
         if (text.len == 0 || memchr(text.data, '\n', text.len) || !memchr(text.data, '\r', text.len))
                 return text;
@@ -109,7 +109,7 @@ Text file_decode(Arena *arena, Text name, Text bytes, Report *report)
 bool file_is_text(Text name, Text *content, Report *report)
 {
         if (text_starts(*content, TEXT("PK\x03\x04")) || text_starts(*content, TEXT("\xd0\xcf\x11\xe0"))) {
-                report_error(report, name, 0, "this is a spreadsheet's own format; save it there as \"CSV UTF-8\"");
+                report_error(report, name, 0, "this is a spreadsheet, not a text file; save it as \"CSV UTF-8\"");
                 return false;
         }
         *content = file_decode(report->arena, name, *content, report);

@@ -88,7 +88,7 @@ void report_write(Report *report, Buffer *b)
                 buffer_putf(b, ": %s" TEXT_F "\n", p->is_warning ? "warning: " : "", TEXT_ARG(p->message));
         }
         if (report->dropped > 0)
-                buffer_putf(b, "%zu more problems are not shown\n", report->dropped);
+                buffer_putf(b, "further problems not shown: %zu\n", report->dropped);
 }
 
 /* One line that a terminal shows as it is. Bytes that are not UTF-8 become "?" one by one. */

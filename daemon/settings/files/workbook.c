@@ -222,7 +222,7 @@ static const char *styles_and_strings_read(Workbook *w)
                 fault = xml_part_read(w->archive, w->styles_path, &STYLES, w);
         if (!fault && xml_part_exists(w->archive, w->strings_path))
                 fault = xml_part_read(w->archive, w->strings_path, &STRINGS, w);
-        return w->has_too_many_strings ? "the workbook has too many texts (limit: 8388608); save the sheet as CSV"
+        return w->has_too_many_strings ? "the workbook has too many strings (limit: 8388608); save the sheet as CSV"
                                        : fault;
 }
 
@@ -287,7 +287,7 @@ static Text cell_text(SheetPass *p, char buffer[static 64])
                 return p->type == 'n' ? number_text(p, text, buffer) : text;
         if (text_integer(text, &index) && (uint64_t)index < p->w->string_count)
                 return p->w->strings[index];
-        p->fault = "the workbook is damaged: a cell refers to a text that is missing";
+        p->fault = "the workbook is corrupt: a cell refers to a missing string";
         return TEXT("");
 }
 
@@ -313,7 +313,7 @@ static void cell_end(SheetPass *p)
         if (text.len == 0 || !p->csv || p->column > p->sheet->width)
                 return;
         if (p->column <= p->written_columns)
-                p->fault = "the workbook is damaged: its cells are out of order";
+                p->fault = "the workbook is corrupt: its cells are out of order";
         commas_write_up_to(p, p->column);
         (void)putc_unlocked('"', p->csv);
         for (size_t i = 0; i < text.len; i++) {
@@ -447,12 +447,12 @@ static const char *sheet_choose(Workbook *w, SheetWanted wanted, WorkbookResult 
                         s != chosen && s->has_score == chosen->has_score && s->cells * DOMINANCE > chosen->cells;
         const char *others = sheet_names(w, result->needs_sheet ? NULL : chosen, true);
         if (result->needs_sheet)
-                return arena_textf(w->arena, "several sheets could hold the responses; choose one with --sheet: %s",
+                return arena_textf(w->arena, "several sheets could contain the responses; choose one with --sheet: %s",
                                    others)
                         .data;
         if (*others && (chosen == largest || scored > 1))
                 result->other_sheets = arena_textf(
-                        w->arena, "only the largest sheet%s, %s, is read; --sheet chooses among %s",
+                        w->arena, "reading only the largest sheet%s, %s; to read another, use --sheet with one of %s",
                         chosen == largest ? "" : " with a score", report_quote(w->arena, chosen->name), others);
         *ret = chosen;
         return NULL;
@@ -485,8 +485,8 @@ const char *workbook_convert(int fd, SheetWanted sheet, FILE *csv, Arena *arena,
         if (pass.uncalculated > 0)
                 result->formulas =
                         arena_textf(arena,
-                                    "formulas without a saved result count as empty: %lld; open the workbook "
-                                    "in a spreadsheet program, recalculate it and save it",
+                                    "formulas without a saved result are treated as empty (%lld found); open the "
+                                    "workbook in a spreadsheet program, recalculate it and save it",
                                     (long long)pass.uncalculated);
         return NULL;
 }

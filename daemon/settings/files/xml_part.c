@@ -38,7 +38,7 @@ const char *xml_archive_open(int fd, Arena *arena, XmlArchive **ret)
         zip_t *zip = zip_fdopen(copy, 0, NULL);
         if (!zip) {
                 (void)close(copy);
-                return "it is a damaged or truncated spreadsheet or archive";
+                return "it is a corrupt or truncated spreadsheet or archive";
         }
         *ret = arena_new_of(arena, XmlArchive);
         **ret = (XmlArchive){ arena, zip };
@@ -166,8 +166,7 @@ const char *xml_part_read(XmlArchive *archive, Text path, const XmlHandlers *han
                                    : NULL;
         const char *fault = file ? part_parse(&r, file, info.size, scratch) : zip_strerror(archive->zip);
         if (fault)
-                fault = arena_textf(archive->arena, "in the workbook's part %s: %s", report_quote(scratch, path), fault)
-                                .data;
+                fault = arena_textf(archive->arena, "in workbook part %s: %s", report_quote(scratch, path), fault).data;
         if (file)
                 (void)zip_fclose(file);
         XML_ParserFree(r.parser);

@@ -22,7 +22,7 @@ static Text string_read(AvroReader *r)
 {
         const Text text = bytes_read(r);
         if (!text_is_utf8(text))
-                cursor_fail(&r->in, "string is not UTF-8");
+                cursor_fail(&r->in, "string is not valid UTF-8");
         return text;
 }
 
@@ -174,5 +174,5 @@ const char *avro_decode(const AvroType *type, Text data, JsonLimits limits, Json
 {
         AvroReader r = { .in = { data }, .out = w, .limits = limits };
         value_decode(&r, type, 0);
-        return r.in.rest.len > 0 ? "data continues after the value" : r.in.error;
+        return r.in.rest.len > 0 ? "unexpected data after the value" : r.in.error;
 }

@@ -67,7 +67,7 @@ static Text name_define(AvroParser *p, const JsonValue *json, Text space, AvroTy
 {
         const Text name = json_text(json_get(json, TEXT("name"))), own = json_text(json_get(json, TEXT("namespace")));
         if (name.len == 0) {
-                parser_fail(p, "missing name of a type", text_from(KIND_NAMES[type->kind]));
+                parser_fail(p, "missing type name", text_from(KIND_NAMES[type->kind]));
                 return space;
         }
         type->name = name_qualify(p, name, own.data ? own : space);

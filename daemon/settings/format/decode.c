@@ -6,9 +6,8 @@
 #include "split.h"
 
 static const char NEEDS_REGISTRY[] = "looks like Avro or Protobuf; set kafka.schema_registry";
-static const char NEEDS_FILE[] =
-        "looks like Avro or Protobuf without a kafka.schema_registry id; set the source's schema_file";
-static const char AMBIGUOUS[] = "readable both with and without a prefix; set the source's framing";
+static const char NEEDS_FILE[] = "looks like Avro or Protobuf without a schema ID; set the source's schema_file";
+static const char AMBIGUOUS[] = "can be decoded both with and without a schema prefix; set the source's framing";
 
 Text apicurio_url(Text registry_url, Arena *arena)
 {
@@ -118,7 +117,7 @@ static const char *decode_with_schema_file(const Source *source, Text value, Rec
                 return NULL;
         }
         if (format->framing == FRAMING_PREFIX && frame.kind == FRAME_NONE)
-                return "no schema prefix, which the source's framing requires";
+                return "missing the schema prefix that the source's framing requires";
         const char *error =
                 payload_decode(source, format->schema, format->framing == FRAMING_NONE ? bare : frame, arena, ret_json);
         const bool may_be_bare = format->framing == FRAMING_AUTO && format->schema->avro && frame.kind > FRAME_HEADER;
@@ -138,8 +137,8 @@ static const char *decode_with_registry_schema(const Source *source, RecordFrame
         if (cached.schema)
                 return payload_decode(source, cached.schema, frame, arena, &d->json);
         if (text_is(text_from(cached.error), SCHEMA_UNKNOWN))
-                return arena_join(arena, TEXT("unknown schema id "), frame.id).data;
-        return arena_textf(arena, "cannot use schema id " TEXT_F ": %s", TEXT_ARG(frame.id),
+                return arena_join(arena, TEXT("unknown schema ID "), frame.id).data;
+        return arena_textf(arena, "cannot use schema ID " TEXT_F ": %s", TEXT_ARG(frame.id),
                            cached.error ? cached.error : "not fetched from the Schema Registry")
                 .data;
 }

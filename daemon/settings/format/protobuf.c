@@ -184,7 +184,7 @@ static void single_value_put(ProtoReader *r, const ProtoField *field, const Prot
         else if (symbol)
                 json_put_text(r->out, text_from(symbol->name));
         else if (field->kind == PROTO_STRING && !text_is_utf8(v->bytes))
-                reader_fail(r, "string is not UTF-8");
+                reader_fail(r, "string is not valid UTF-8");
         else if (field->kind == PROTO_STRING)
                 json_put_text(r->out, v->bytes);
         else if (field->kind == PROTO_BYTES)

@@ -74,7 +74,7 @@ const char *split_begin(const Source *source, DecodedRecord *d, Arena *arena)
         if (json_type(list) != JSON_ARRAY && json_type(list) != JSON_OBJECT)
                 return "no array of responses at the source's split path";
         if (json_type(list) == JSON_ARRAY && json_count(list) == 0 && holds_responses(source, root))
-                return "the array at the source's split path is empty, but another one holds responses";
+                return "the array at the source's split path is empty, but another array contains responses";
         /* Some producers leave out the array around a single item. */
         d->items = json_type(list) == JSON_ARRAY ? json_walk(list) : (JsonWalk){ .next = list, .left = 1 };
         if (format->uses_envelope) {

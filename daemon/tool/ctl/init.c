@@ -62,7 +62,7 @@ static bool is_signature_type(Text text)
 }
 
 static const InitQuestion BROKERS = { "brokers", "Kafka brokers", brokers_are_good,
-                                      "HOST:PORT, or several separated by commas" };
+                                      "a comma-separated list of HOST:PORT" };
 static const InitQuestion TOPIC = { "topic", "Topic with the survey responses", topic_is_good, "a Kafka topic name" };
 static const InitQuestion TIME_ZONE = { "time-zone", "Time zone", is_zone, "a time zone such as Europe/Berlin" };
 static const InitQuestion HOURS = { "hours", "Working hours for sending reminders and escalations", is_hours,
@@ -126,8 +126,9 @@ static bool registry_options_read(InitRun *x)
         if (!a->registry_user.data && !a->registry_password.data)
                 return true;
         return (a->registry.data && a->registry_user.data && a->registry_password.data) ||
-               request_fail(x->q, ERROR_USAGE,
-                            "a registry login requires --registry, --registry-user and --registry-password-file");
+               request_fail(
+                       x->q, ERROR_USAGE,
+                       "a Schema Registry login requires --registry, --registry-user and --registry-password-file");
 }
 
 static bool kafka_ask(InitRun *x)
@@ -284,8 +285,9 @@ static void value_notes_print(const InitRun *x)
         FILE *out = x->prompt.out;
         if (!x->source.value.leaf) {
                 fprintf(out,
-                        "No account value was chosen (--value), so reports show no revenue. To add it later, put "
-                        "this in\nthe fields of sources.d/%s.conf, with your own %s:\n"
+                        "No account value was chosen (--value), so reports show no revenue. To add one later, put "
+                        "this line in\n"
+                        "the fields of sources.d/%s.conf, with your own %s:\n"
                         "  value = { at = %s; type = \"number\"; unit = \"EUR\"; };\n",
                         x->source.preset->name, candidate ? "currency" : "path and currency",
                         conf_quote(x->q->arena, candidate ? candidate->path : TEXT("PATH")));
@@ -307,7 +309,7 @@ static void setup_notes_print(InitRun *x)
                         "Warning: the sample looks like Avro printed as JSON. These paths will not match binary Avro.\n"
                         "If the topic uses Avro, run init with --registry URL and without --sample.\n");
         if (x->source.split.data)
-                fprintf(x->prompt.out, "Each record in Kafka must hold an array of responses at \"%s\" (--split).\n",
+                fprintf(x->prompt.out, "Each record in Kafka must contain an array of responses at \"%s\" (--split).\n",
                         x->source.split.data);
         if (x->input.has_csv_keys)
                 fprintf(x->prompt.out, "The records in Kafka must have the CSV headings as their keys.\n");
@@ -321,7 +323,8 @@ static void setup_notes_print(InitRun *x)
                         "No contact details were found (--phone, --email), so reps must look them up.\n");
         const SampleLeaf *phone = x->source.chosen[FIELD_PHONE] ? NULL : x->source.detected.possible_phone;
         if (phone && !x->config->sources->place_of[FIELD_PHONE])
-                fprintf(x->prompt.out, "No phone number was found. If %s is the customer's, map it (--phone).\n",
+                fprintf(x->prompt.out,
+                        "No phone number was found. If %s is the customer's number, map it with --phone.\n",
                         phone->path.data);
         if (!x->config->sources->place_of[FIELD_ID])
                 fprintf(x->prompt.out, "No response ID was found (--id), so duplicates are not detected.\n");
@@ -341,7 +344,8 @@ static void setup_notes_print(InitRun *x)
                 fprintf(x->prompt.out, "No comment was found (--comment), so alerts do not quote the customer.\n");
         value_notes_print(x);
         if (x->answers.is_container && x->answers.has_mail && strstr(x->answers.smtp.data, "//localhost"))
-                fprintf(x->prompt.out, "Warning: in a container, localhost is not your mail server. Use --smtp.\n");
+                fprintf(x->prompt.out, "Warning: inside a container, localhost is not your mail server. Set the server "
+                                       "with --smtp.\n");
         if (x->answers.hours.len == 0)
                 fprintf(x->prompt.out, "Without working hours (--hours), reminders are also sent at night%s.\n",
                         strstr(x->answers.window.data, "working") ? ", and the deadline includes nights and weekends"
@@ -357,7 +361,8 @@ static void setup_notes_print(InitRun *x)
                         buffer_text(&x->prompt.defaults).data);
 }
 
-static const char RECENT_WILL_ALERT[] = "Responses from the last three days will trigger alerts at startup.\n";
+static const char RECENT_WILL_ALERT[] =
+        "Responses from the last three days will trigger alerts when the service starts.\n";
 
 /* Decides whether the recent responses already in the topic trigger alerts. If so, the source starts at max_age
  * before now and not at "earliest", because older responses would only become cases that are too old to alert. */
@@ -420,7 +425,7 @@ static void alert_routing_print(const InitRun *x)
                 fprintf(out, "Everybody in the chat channel can read the alerts and record calls.\n");
         if (a->http.driver && !a->http.driver->is_system && !a->has_mail)
                 fprintf(out, "Without email (--smtp), nobody gets a personal link to notes, case lists or reports.\n"
-                             "Use closedloopctl to enter absences and complaints made by phone.\n");
+                             "Use closedloopctl to enter absences and phone complaints.\n");
         if (a->hours.len > 0)
                 fprintf(out, "Public holidays count as working days until you add a calendar. See "
                              "docs/configuration/people.md.\n");
@@ -462,8 +467,10 @@ static void next_steps_print(const InitRun *x)
         const Text directory = x->args->directory;
         if (x->answers.webhook_secret.data)
                 fprintf(x->prompt.out,
-                        "\nIn the survey platform, set up a webhook:\n  URL     %s\n  Secret  the content of "
-                        "%s/credentials/webhook%s\n"
+                        "\n"
+                        "In the survey platform, set up a webhook:\n"
+                        "  URL     %s\n"
+                        "  Secret  the contents of %s/credentials/webhook%s\n"
                         "Set up an HTTPS reverse proxy to forward that URL to port %s.\n"
                         "Webhooks are written to the Kafka topic " TEXT_F ", which must exist.\n\n",
                         webhook_url(x).data, directory.data,

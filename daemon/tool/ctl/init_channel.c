@@ -43,7 +43,7 @@ static bool is_smtp_url(Text text)
 static const InitQuestion NOTIFY = { "notify", "Send alerts by (" INIT_CHANNEL_TYPES ")", is_offered_channel_type,
                                      "one of " INIT_CHANNEL_TYPES };
 static const InitQuestion SMTP = { "smtp", "Mail server", is_smtp_url, "smtp://HOST:PORT or smtps://HOST:PORT" };
-static const InitQuestion SMTP_USER = { "smtp-user", "User name for the mail server, if it needs one" };
+static const InitQuestion SMTP_USER = { "smtp-user", "Username for the mail server, if it needs one" };
 static const InitQuestion SENDER = { "from", "Sender address", prompt_is_mailbox, AN_ADDRESS };
 
 static bool has_mail_flag(const InitArgs *args)
@@ -90,7 +90,7 @@ static bool url_ask(InitPrompt *p, Text file, InitChannel *c)
                              : c->driver->url_help ? "Webhook URL of the team's channel (input hidden)"
                                                    : "Incoming webhook URL of the team's channel (input hidden)";
         if (!file.data && !p->is_interactive)
-                return request_fail(p->q, ERROR_USAGE, "--notify %s needs --notify-url-file", c->driver->type);
+                return request_fail(p->q, ERROR_USAGE, "--notify %s requires --notify-url-file", c->driver->type);
         if (!file.data && c->driver->url_help)
                 fprintf(stderr, "%s\n", c->driver->url_help);
         while (file.data ? init_secret_read(p->q, file, &c->url) : prompt_secret(p, prompt, &c->url)) {
@@ -117,7 +117,7 @@ static bool destination_ask(InitPrompt *p, const InitArgs *args, InitAnswers *a)
         a->smtp_user = a->smtp_password = TEXT_NONE;
         if (driver->is_mail && args->notify_url_file.data)
                 return request_fail(p->q, ERROR_USAGE,
-                                    "--notify-url-file needs --notify with a chat service or webhook");
+                                    "--notify-url-file requires --notify with a chat service or webhook");
         if (!driver->is_mail) {
                 if (!url_ask(p, args->notify_url_file, &a->http))
                         return false;
@@ -191,7 +191,8 @@ static bool test_notification_offer(InitPrompt *p, const InitAnswers *a, bool *r
         }
         fprintf(stderr, "The test failed: %s\n", reason);
         if (a->http.signing_secret.data)
-                fprintf(stderr, "Answer no if the receiver checks signatures, as it has no signing secret yet.\n");
+                fprintf(stderr, "Answer no if the receiver checks signatures, because it does not have the signing "
+                                "secret yet.\n");
         *ret_asks_again = true;
         return prompt_confirm(p, "Change where alerts go?", ret_asks_again);
 }

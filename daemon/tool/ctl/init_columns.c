@@ -109,15 +109,15 @@ static bool column_flag_apply(Request *q, InitAnswers *a, Text flag)
         size_t column;
         if (!text_split(&given, '=', &key) || !column_find_by_key(key, &list, &column, q->arena))
                 return request_fail(q, ERROR_USAGE,
-                                    "--column %s is not a known column; write people.id=HEADING or "
+                                    "--column %s is not a known column; write it as people.id=HEADING or "
                                     "territories.owner=HEADING, using a column from docs/configuration/people.md",
                                     report_quote(q->arena, flag));
         const CsvHeader header = list_header_read(a, list, q->arena);
         const Text heading = text_is(given, "-") && header.count > 0 ? given : heading_find(&header, given);
         if (!heading.data)
-                return request_fail(q, ERROR_USAGE, "--column %s needs --%s with that heading%s" TEXT_F,
+                return request_fail(q, ERROR_USAGE, "--column %s requires a --%s file with that heading%s" TEXT_F,
                                     report_quote(q->arena, flag), list_name(list),
-                                    header.count > 0 ? "; the file has:" : "",
+                                    header.count > 0 ? "; the file has these columns:" : "",
                                     TEXT_ARG(headings_menu_text(&header, q->arena)));
         column_heading_add(a, list, column, heading, q->arena);
         return true;
@@ -158,9 +158,9 @@ static bool column_ask(InitPrompt *p, InitAnswers *a, const ColumnQuestion *ques
                 return true;
         if (!p->is_interactive)
                 return request_fail(p->q, ERROR_CONFIG,
-                                    "column \"%s\" is missing from --%s, so nothing was written. Add --column "
-                                    "%s.%s=HEADING for the column that has %s. Do the same for %s, or run init in a "
-                                    "terminal. The file has:" TEXT_F,
+                                    "column \"%s\" is missing from the --%s file, so nothing was written. Add "
+                                    "--column %s.%s=HEADING for the column that contains %s. Do the same for %s, or "
+                                    "run init in a terminal. The file has these columns:" TEXT_F,
                                     column->name, layout.name, layout.name, column->name, question->content,
                                     question->list == LIST_PEOPLE ? "name, email and manager" : "the other columns",
                                     TEXT_ARG(headings_menu_text(&header, arena)));
@@ -172,7 +172,7 @@ static bool column_ask(InitPrompt *p, InitAnswers *a, const ColumnQuestion *ques
         (void)list_mapping_ensure(a, question->list, arena);
         const Text none = column->is_required ? TEXT("") : TEXT("none");
         for (Text answer;
-             prompt_line(p, arena_textf(arena, "Which column has %s?", question->content).data, none, &answer);) {
+             prompt_line(p, arena_textf(arena, "Which column contains %s?", question->content).data, none, &answer);) {
                 if ((none.len > 0 && text_equal(answer, none)) ||
                     column_answer_apply(a, question, &header, answer, arena))
                         return true;

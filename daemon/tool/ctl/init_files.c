@@ -127,7 +127,9 @@ static void http_channel_put(Buffer *b, const InitAnswers *a)
                 buffer_putf(b, "  secret = %s;    # signs each request\n",
                             init_secret_reference(b->arena, a, "notify-secret"));
         if (!c->driver->is_system)
-                buffer_put_literal(b, "  team = true;    # a shared channel, so each message names its recipient\n");
+                buffer_put_literal(
+                        b,
+                        "  team = true;    # several people read this channel, so each message names its recipient\n");
         if (c->is_private)
                 buffer_put_literal(b, "  private_network = true;    # the URL's host may have a private address\n");
         if (init_url_split(c->url).is_plain_http)
@@ -149,8 +151,9 @@ static void mail_channel_put(Buffer *b, const InitAnswers *a)
 static void channels_put(Buffer *b, const InitAnswers *a)
 {
         buffer_putf(b,
-                    "# How notifications are sent. The column \"channels\" in people.csv overrides the default.\n"
-                    "default_channels = [ \"%s\"%s ];\nchannels = ( {\n",
+                    "# How notifications are sent. The \"channels\" column in people.csv overrides the default.\n"
+                    "default_channels = [ \"%s\"%s ];\n"
+                    "channels = ( {\n",
                     init_channel_name(a), a->http.driver && a->has_mail ? ", \"mail\"" : "");
         if (a->http.driver)
                 http_channel_put(b, a);
@@ -382,9 +385,8 @@ static bool credentials_grant_to_service(FileWriter *w, const InitAnswers *a)
                 if (text_starts(w->created[i], arena_join(w->q->arena, w->directory, TEXT("/credentials"))) &&
                     chown(w->created[i].data, IMAGE_USER, IMAGE_USER) < 0)
                         return request_fail(w->q, ERROR_CANNOT_CREATE,
-                                            "could not change the owner of \"%s\" to "
-                                            "user %d: %s",
-                                            w->created[i].data, IMAGE_USER, strerror(errno));
+                                            "could not change the owner of \"%s\" to user %d: %s", w->created[i].data,
+                                            IMAGE_USER, strerror(errno));
         return true;
 }
 
@@ -471,10 +473,10 @@ bool init_directory_check_no_config(Request *q, Text directory, bool may_have_pe
                 struct stat info;
                 const char *path = arena_textf(q->arena, TEXT_F "/%s", TEXT_ARG(directory), names[i]).data;
                 if (lstat(path, &info) == 0)
-                        return request_fail(q, ERROR_CANNOT_CREATE,
-                                            "\"%s\" already exists, and init never overwrites files; choose another "
-                                            "directory",
-                                            path);
+                        return request_fail(
+                                q, ERROR_CANNOT_CREATE,
+                                "\"%s\" already exists, and init never overwrites files; choose another directory",
+                                path);
                 if (errno != ENOENT)
                         return request_fail(q, ERROR_CANNOT_CREATE, "could not create \"%s\": %s", path,
                                             strerror(errno));

@@ -19,8 +19,7 @@ typedef struct SampleReader {
 } SampleReader;
 
 static const InitQuestion SPLIT = { "split",
-                                    "Each record seems to hold several responses. Enter the path of the array, or "
-                                    "none" };
+                                    "Each record seems to contain several responses. Path to the array, or none" };
 
 static void record_decode_and_keep(void *userdata, const Record *record)
 {
@@ -85,11 +84,11 @@ static bool split_ask(SampleReader *x)
         if (text_is(split, "none"))
                 return true;
         if (!text_is(split, ".") && path_parse(x->q->arena, split, &path, &fault) < 0)
-                return request_fail(x->q, ERROR_USAGE, "--split has an invalid path: " TEXT_F, TEXT_ARG(fault.message));
+                return request_fail(x->q, ERROR_USAGE, "invalid path in --split: " TEXT_F, TEXT_ARG(fault.message));
         x->source->split = split;
         sample_build(x, &path);
         return x->input.sample.count > 0 || x->record_count == 0 ||
-               request_fail(x->q, ERROR_REFUSED, "--split %s found no responses: %s", split.data,
+               request_fail(x->q, ERROR_REFUSED, "no responses found at --split %s: %s", split.data,
                             x->input.left_out > 0 ? x->input.unreadable.data : "the array is empty");
 }
 
@@ -184,14 +183,14 @@ static bool sample_read(SampleReader *x)
                 return request_fail(x->q, ERROR_REFUSED, "no record could be read: %s", x->input.unreadable.data);
         if (x->input.sample.count == 0 && x->input.unreadable.data)
                 return request_fail(x->q, ERROR_REFUSED,
-                                    "no record could be read: %s. Avro and Protobuf need --registry URL. Without a "
-                                    "registry, pass a JSON record with --sample and add schema_file afterwards",
+                                    "no record could be read: %s. For Avro or Protobuf, use --registry URL. Without "
+                                    "a registry, pass a JSON record to --sample and add schema_file afterwards",
                                     x->input.unreadable.data);
         if (x->input.sample.count == 0 && (file.data || !x->prompt->args->score.data))
-                return request_fail(x->q, ERROR_REFUSED,
-                                    "the %s is empty; pass a file with a few responses with --sample, or use "
-                                    "--preset NAME",
-                                    file.data ? "file" : "topic");
+                return request_fail(
+                        x->q, ERROR_REFUSED,
+                        "the %s is empty; pass a file with a few responses to --sample, or use --preset NAME",
+                        file.data ? "file" : "topic");
         if (!has_preset && !x->input.has_csv_keys)
                 x->source->preset = preset_detect(&x->input.sample);
         return true;

@@ -148,7 +148,7 @@ static bool preset_threshold_ask(MappingDialog *x)
         const char *rule = x->source->preset->rule, *number = strrchr(rule, ' ') + 1;
         Text threshold = text_from(number);
         if (x->prompt->args->scale.data)
-                return request_fail(x->q, ERROR_USAGE, "with a preset, --scale needs --score PATH");
+                return request_fail(x->q, ERROR_USAGE, "with a preset, --scale requires --score PATH");
         if (!prompt_ask(x->prompt, &THRESHOLD, x->prompt->args->threshold, &threshold))
                 return false;
         x->rule = arena_textf(x->q->arena, "%.*s%s", (int)(number - rule), rule, threshold.data);
@@ -221,7 +221,8 @@ static bool score_question_choose_if_mixed(MappingDialog *x, const SampleLeaf *s
                 return request_fail(x->q, ERROR_USAGE, "%s", problem);
         for (Text answer; problem && x->prompt->is_interactive;) {
                 fprintf(stderr, "%s\n", problem);
-                if (!prompt_line(x->prompt, "Which question is the score? Enter part of it, or all", TEXT(""), &answer))
+                if (!prompt_line(x->prompt, "Which question is the score? Enter part of its text, or all", TEXT(""),
+                                 &answer))
                         return false;
                 problem = sample_narrow_to_chosen_question(x->sample, score, answer, x->source);
         }
@@ -263,7 +264,7 @@ static bool mapping_ask(MappingDialog *x)
         if (!path_options_read(x) || !path_option_read(x, "score", x->prompt->args->score, &score))
                 return false;
         if (score && !score->path.data)
-                return request_fail(x->q, ERROR_USAGE, "--score takes a path");
+                return request_fail(x->q, ERROR_USAGE, "--score must be a path");
         const bool uses_preset = !score && (plan->preset->has_one_score || x->prompt->args->preset.data);
         const SampleLeaf *assumed = uses_preset ? preset_score_leaf(plan->preset, x->sample) : NULL;
         if (assumed)
@@ -293,10 +294,11 @@ static bool territory_ask(MappingDialog *x)
         if (!missing_field_ask(x, FIELD_TERRITORY, "territory"))
                 return false;
         return source_plan_leaf(x->source, FIELD_TERRITORY) ||
-               request_fail(
-                       x->q, ERROR_USAGE,
-                       "--territories needs the field that holds the territory; choose it with --territory PATH%s%s",
-                       x->sample->count > 0 ? ":" : "", leaves_menu_text(x->q->arena, sample_menu_leaves(x->sample)));
+               request_fail(x->q, ERROR_USAGE,
+                            "--territories requires the field that contains the territory; choose it with --territory "
+                            "PATH%s%s",
+                            x->sample->count > 0 ? ":" : "",
+                            leaves_menu_text(x->q->arena, sample_menu_leaves(x->sample)));
 }
 
 bool init_ids_and_territory_ask(InitPrompt *prompt, ResponseSample *s, const Source *loaded, SourcePlan *source)
@@ -326,7 +328,7 @@ static const char *value_field_problem(const MappingDialog *x, const SampleLeaf 
                 return arena_textf(arena, "%s is the score, not an amount of money", leaf->path.data).data;
         if (value_column_is_mostly_numeric(x->sample, leaf))
                 return NULL;
-        return arena_textf(arena, "%s has no numbers in the sample; choose a field with amounts of money",
+        return arena_textf(arena, "%s contains no numbers in the sample; choose a field with amounts of money",
                            leaf->path.data)
                 .data;
 }
@@ -373,7 +375,7 @@ bool init_value_ask(InitPrompt *prompt, ResponseSample *s, const Config *config,
                 return false;
         if (!v.leaf || !v.leaf->path.data)
                 return !a->currency.data || prompt->is_interactive ||
-                       request_fail(x.q, ERROR_USAGE, "--currency needs --value PATH");
+                       request_fail(x.q, ERROR_USAGE, "--currency requires --value PATH");
         const char *problem = value_field_problem(&x, v.leaf);
         if (problem)
                 return request_fail(x.q, ERROR_REFUSED, "--value: %s", problem);

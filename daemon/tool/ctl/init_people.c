@@ -27,7 +27,7 @@ static bool table_file_read(Request *q, Text path, Text *ret)
         if (bytes < (size_t)file.bytes)
                 fault = arena_textf(q->arena, "it is larger than %d MiB", TABLE_MIB_MAX).data;
         else if (fseek(file.file, 0, SEEK_SET) < 0 || fread(data, 1, bytes, file.file) < bytes)
-                fault = "the file could not be read completely";
+                fault = "it could not be read to the end";
         else
                 *ret = (Text){ data, bytes };
         input_file_close(&file);
@@ -105,8 +105,7 @@ static const Person *person_ask(InitPrompt *p, const StaffList *s, const InitQue
                 if (given.data || !p->is_interactive) {
                         (void)request_fail(p->q, ERROR_USAGE,
                                            "--%s: \"%s\" does not match exactly one active person in \"%s\"; use an "
-                                           "ID from "
-                                           "that file, or add the person to it",
+                                           "ID from that file, or add the person to it",
                                            question->option, answer.data, p->args->people.data);
                         break;
                 }
@@ -171,7 +170,8 @@ static bool chat_name_ask(InitPrompt *p, const MentionRules *rules, const char *
                 if (ret->len == 0 || mention_id(rules, &(Person){ .chat_name = *ret }).data)
                         return true;
                 if (given.data)
-                        return request_fail(p->q, ERROR_USAGE, "--%s-chat-name takes %s", role, rules->chat_name_help);
+                        return request_fail(p->q, ERROR_USAGE, "--%s-chat-name must be %s", role,
+                                            rules->chat_name_help);
                 fprintf(stderr, "Please enter %s.\n", rules->chat_name_help);
         }
 }
@@ -184,15 +184,16 @@ bool init_chat_names_ask(InitPrompt *p, InitAnswers *a)
         const bool has_chat_name_flag = rep.data || manager.data;
         if (has_chat_name_flag && (!has_mentions || a->people.data))
                 return request_fail(p->q, ERROR_USAGE, "--rep-chat-name and --manager-chat-name %s",
-                                    has_mentions ? "do not apply to a staff list; use --column people.chat_name=HEADING"
-                                                 : "need --notify with a chat service");
+                                    has_mentions ? "cannot be used with --people; use --column people.chat_name=HEADING"
+                                                 : "require --notify with a chat service");
         if (!has_mentions)
                 return true;
         if (a->people.data)
                 return rules->by_email || init_chat_column_ask(p, a, rules->chat_name_help);
         if (p->is_interactive && !rules->by_email && !(rep.data && manager.data))
                 fprintf(stderr,
-                        "People may miss a message that does not mention them. A mention needs their chat ID:\n%s.\n",
+                        "People may miss messages that do not mention them. To mention somebody, closedloopd needs "
+                        "their chat ID:\n%s.\n",
                         rules->chat_name_help);
         return chat_name_ask(p, rules, "rep", rep, &a->rep_chat_name) &&
                chat_name_ask(p, rules, "manager", manager, &a->manager_chat_name);
@@ -221,7 +222,7 @@ bool init_people_check(Request *q, const InitAnswers *a, Buffer *warnings)
         if (a->territories.data && !has_known_territory_owner(&config->roster))
                 return request_fail(
                         q, ERROR_CONFIG,
-                        "no row of --territories has an owner who is in --people, so nothing was written%s" TEXT_F,
+                        "none of the owners in --territories is in --people, so nothing was written%s" TEXT_F,
                         faults.len > 0 ? ":\n" : "", TEXT_ARG(text_trim(buffer_text(&faults))));
         buffer_put(warnings, buffer_text(&faults));
         /* The faults that name closedloopd.conf are about owners without a manager. */

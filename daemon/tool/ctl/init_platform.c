@@ -49,7 +49,7 @@ bool init_question_ids_ask_and_make_paths(InitPrompt *p, const SourcePreset *pre
                 if (!prompt_ask(p, &SCORE_ID, args->score, &score))
                         return false;
                 if (!score.data)
-                        return request_fail(p->q, ERROR_USAGE, "--preset %s needs --score QUESTION_ID, or a --sample",
+                        return request_fail(p->q, ERROR_USAGE, "--preset %s requires --score QUESTION_ID or --sample",
                                             preset->name);
                 if (!prompt_ask(p, &COMMENT_ID, args->comment, &comment))
                         return false;
@@ -102,19 +102,19 @@ static bool preset_input_ask(InitPrompt *p, PresetInput input, Text given, Text 
         const bool takes_host = text_ends(input.placeholder, TEXT("_HOST")) || strcmp(input.option, "api-host") == 0;
         const InitQuestion question = { input.option, input.prompt, takes_host ? is_host_or_word_none : is_id,
                                         takes_host ? "a full host name, without https:// or a path"
-                                                   : "an ID of letters, digits and ._-" };
+                                                   : "an ID made of letters, digits, dots, underscores and hyphens" };
         return prompt_ask(p, &question, given, answer);
 }
 
 static bool preset_input_fail_missing(InitPrompt *p, PresetInput input)
 {
-        return request_fail(p->q, ERROR_USAGE, "--poll needs --%s: %s", input.option, input.prompt);
+        return request_fail(p->q, ERROR_USAGE, "--poll requires --%s: %s", input.option, input.prompt);
 }
 
 static bool placeholder_ask_and_fill(InitPrompt *p, PresetInput input, Text given, Text *text)
 {
         if (!input.prompt)
-                return !given.data || request_fail(p->q, ERROR_USAGE, "this preset does not take --%s", input.option);
+                return !given.data || request_fail(p->q, ERROR_USAGE, "this preset does not use --%s", input.option);
         Text value = input.placeholder.data[0] >= 'a' ? arena_text(p->q->arena, input.placeholder) : TEXT_NONE;
         if (!preset_input_ask(p, input, given, &value))
                 return false;
@@ -176,7 +176,7 @@ bool init_polling_ask(InitPrompt *p, SourcePlan *source, InitAnswers *a)
         const SourcePreset *preset = source->preset;
         Text target = args->poll.data ? args->poll : TEXT("none");
         if (!text_is(target, "none") && !preset->polling)
-                return request_fail(p->q, ERROR_USAGE, "--poll needs a --preset that supports polling: %s",
+                return request_fail(p->q, ERROR_USAGE, "--poll requires a --preset that supports polling: %s",
                                     preset_names(arena, PRESETS_POLLING).data);
         if (preset->polling && p->is_interactive && !args->poll.data && !args->webhook.data) {
                 PresetInput input = preset_input_find(arena, preset, "poll");
@@ -186,7 +186,7 @@ bool init_polling_ask(InitPrompt *p, SourcePlan *source, InitAnswers *a)
         }
         if (text_is(target, "none"))
                 return !(args->api_host.data || args->client_id.data || args->token_file.data) ||
-                       request_fail(p->q, ERROR_USAGE, "--api-host, --client-id and --token-file need --poll");
+                       request_fail(p->q, ERROR_USAGE, "--api-host, --client-id and --token-file require --poll");
         Text text = placeholder_replace_all(arena, text_from(preset->polling),
                                             arena_textf(arena, "{ credential = \"%s\" }", preset->name),
                                             text_from(init_secret_reference(arena, a, preset->name)));

@@ -30,7 +30,7 @@ bool prompt_ask(InitPrompt *p, const InitQuestion *question, Text given, Text *a
         if (given.data) {
                 *answer = given;
                 return !question->is_valid || question->is_valid(given) ||
-                       request_fail(p->q, ERROR_USAGE, "--%s takes %s", question->option, question->expected);
+                       request_fail(p->q, ERROR_USAGE, "--%s must be %s", question->option, question->expected);
         }
         if (!p->is_interactive) {
                 if (fallback.len > 0)

@@ -17,10 +17,9 @@ bool init_secret_read(Request *q, Text path, Text *ret)
         if (text_is(path, "-")) {
                 char *data = arena_alloc(q->arena, SECRET_FILE_BYTES_MAX + 1);
                 *ret = (Text){ data, fread(data, 1, SECRET_FILE_BYTES_MAX, stdin) };
-                return feof(stdin) || request_fail(q, ERROR_REFUSED,
-                                                   "could not read the secret, which must be "
-                                                   "shorter than %d bytes",
-                                                   SECRET_FILE_BYTES_MAX);
+                return feof(stdin) ||
+                       request_fail(q, ERROR_REFUSED, "could not read the secret; it must be shorter than %d bytes",
+                                    SECRET_FILE_BYTES_MAX);
         }
         int r = file_read(q->arena, path.data, SECRET_FILE_BYTES_MAX, ret);
         return r >= 0 || request_fail(q, ERROR_NOT_FOUND, "could not read \"%s\": %s", path.data,

@@ -124,7 +124,7 @@ bool init_web_ask(InitPrompt *p, InitAnswers *a)
                 return false;
         if (a->url.len == 0 || text_is(a->url, "none")) {
                 a->url = TEXT_NONE;
-                return !p->args->listen.data || request_fail(p->q, ERROR_USAGE, "--listen needs --url");
+                return !p->args->listen.data || request_fail(p->q, ERROR_USAGE, "--listen requires --url");
         }
         a->link_key = init_secret_make(arena, "");
         return listen_ask(p, host, a);

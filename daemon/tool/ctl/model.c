@@ -50,7 +50,7 @@ static bool examples_collect_from_columns(Request *q, const ModelTrainArgs *a, R
                                            comment_file_open(file, (Text[]){ a->text, a->label, a->score }, &comments)))
                 return false;
         if (!a->label.data && !comments.leaves[COMMENT_SCORE])
-                return request_misused(q, TEXT("use --score to name the column with the scores"));
+                return request_misused(q, TEXT("specify the score column with --score"));
         return input_file_check(q, a->file, comment_file_add_examples(&comments, a->scale, max_score, examples));
 }
 
@@ -97,7 +97,7 @@ static bool responses_collect_from_sources(Request *q, const ModelTrainArgs *a, 
         if (a->source.data && !only)
                 return false;
         if (a->file.data && !only && config->source_count > 1)
-                return request_fail(q, ERROR_USAGE, "use --source to name the source that the file belongs to");
+                return request_fail(q, ERROR_USAGE, "use --source to specify which source the file belongs to");
         for (past->source = config->sources; past->source < config->sources + config->source_count; past->source++) {
                 if (only && past->source != only)
                         continue;
@@ -126,7 +126,7 @@ static bool examples_collect_from_responses(Request *q, const ModelTrainArgs *a,
         if (!responses_collect_from_sources(q, a, &past))
                 return false;
         if (past.unreadable > 0)
-                examples_warn(examples, "unreadable records skipped: %zu; closedloopctl map test shows why",
+                examples_warn(examples, "unreadable records skipped: %zu; run closedloopctl map test to see why",
                               past.unreadable);
         return true;
 }
@@ -184,21 +184,22 @@ static bool examples_collect(Request *q, const ModelTrainArgs *a, const ClientOp
         const bool has_columns = a->text.data || a->label.data || a->score.data || a->scale.data;
         double max_score = NAN;
         if (a->max_score.data && !text_number(a->max_score, &max_score))
-                return request_misused(q, TEXT("--max-score takes a number"));
+                return request_misused(q, TEXT("--max-score must be a number"));
         if (a->from.data && a->label.data)
-                return request_misused(q, TEXT("specify either --label or --from"));
+                return request_misused(q, TEXT("--label and --from cannot be combined"));
         if (wall_is_set(a->since) && (a->file.data || !text_is(a->from, "scores")))
                 return request_misused(q, TEXT("--since applies only when --from scores reads Kafka"));
         if (text_is(a->from, "causes"))
                 return has_columns || a->file.data
-                               ? request_misused(q, TEXT("--from causes reads the daemon's cases, not a file"))
+                               ? request_misused(q, TEXT("--from causes reads the daemon's cases, so it cannot be "
+                                                         "combined with a file"))
                                : examples_collect_from_case_causes(q, options->socket ? options->socket : PEER_SOCKET,
                                                                    examples);
         if (a->from.data && !has_columns)
                 return examples_collect_from_responses(q, a, max_score, examples);
         const bool has_label_source = a->label.data || a->score.data || a->from.data;
         if (!a->file.data || !a->text.data || !has_label_source)
-                return request_misused(q, TEXT("specify --file, --text and --label, or use --from"));
+                return request_misused(q, TEXT("specify either --file, --text and --label, or --from"));
         return examples_collect_from_file(q, a, max_score, examples);
 }
 
@@ -211,7 +212,7 @@ static bool output_path_check(Request *q, const ModelTrainArgs *a)
                 return true;
         if (a->file.data && stat(a->file.data, &input) == 0 && input.st_dev == output.st_dev &&
             input.st_ino == output.st_ino)
-                return request_fail(q, ERROR_CANNOT_CREATE, "--output would overwrite the file with the comments");
+                return request_fail(q, ERROR_CANNOT_CREATE, "--output would overwrite the input file");
         return S_ISREG(output.st_mode) ||
                request_fail(q, ERROR_CANNOT_CREATE, "\"%s\" is not a regular file", a->output.data);
 }

@@ -85,7 +85,7 @@ static const char *rule_make(AssessColumns *c, Text threshold)
         if (threshold.data)
                 c->thresholds[0] = text_number(threshold, &given) ? score_mirror_if_reversed(scores, given) : INFINITY;
         if (c->thresholds[0] < (double)scores->min || c->thresholds[0] >= (double)scores->max)
-                return "--threshold takes a number that is on the scale and below its end";
+                return "--threshold must be a number on the scale, and less than its maximum";
         Buffer rule = buffer_in(arena);
         for (size_t i = 0; i < COUNT_OF(c->thresholds) && scores[i].leaf; i++)
                 buffer_putf(&rule, "%s%s <= %s", i > 0 ? " or " : "", field_known(scores[i].field)->name,
@@ -99,10 +99,11 @@ static const char *rule_make(AssessColumns *c, Text threshold)
 static const char *uncertain_scale_error_format(const ScoreChoice *score, Arena *arena)
 {
         Buffer b = buffer_in(arena);
-        buffer_putf(&b,
-                    "cannot tell the scale of %s: %s. Choose another column with --score, or give --scale " SCALE_FORMS
-                    "; the best guess is --scale %s",
-                    score->leaf->path.data, score->doubt, score_scale_text(score, arena).data);
+        buffer_putf(
+                &b,
+                "cannot determine the scale of %s: %s. Choose another column with --score, or use --scale " SCALE_FORMS
+                "; the best guess is --scale %s",
+                score->leaf->path.data, score->doubt, score_scale_text(score, arena).data);
         if (score->evidence == EVIDENCE_NONE)
                 buffer_putf(&b, ", or %d-%d if the lowest score is the best", (int)score->max, (int)score->min);
         return buffer_text(&b).data;
@@ -122,7 +123,7 @@ static const char *scores_choose(AssessColumns *c, const ColumnOptions *o)
         const SampleLeaf *leaf = NULL;
         const char *fault = o->score.data ? column_option_read(c, "score", o->score, &leaf) : scores_detect(c, &leaf);
         if (fault || !leaf || !leaf->path.data)
-                return fault ? fault : "--score takes a column";
+                return fault ? fault : "--score must be a column";
         c->plan.detected = fields_detect(&c->sample, leaf, WALL_NONE, false);
         if ((fault = sample_narrow_to_chosen_question(&c->sample, leaf, o->question, &c->plan)))
                 return fault;
@@ -136,7 +137,7 @@ static const char *scores_choose(AssessColumns *c, const ColumnOptions *o)
                 return fault;
         }
         if (o->scale.data && !score_scale_set(scores, o->scale))
-                return "--scale takes " SCALE_FORMS;
+                return "--scale must be " SCALE_FORMS;
         score_direction_check_and_correct(&c->sample, source_plan_comments(&c->plan, arena), NULL, scores);
         const UnreadAnswers unread = contradiction_check_off_scale_words(&c->sample, scores);
         if (unread.scale.data && !o->scale.data)
@@ -288,7 +289,7 @@ static const char *date_order_choose(ResponseFile *file, Text given, AssessColum
                 return NULL;
         return arena_textf(
                        c->sample.arena,
-                       "the order of day and month in \"%s\" is ambiguous; give --date-order day-first or month-first",
+                       "the order of day and month in \"%s\" is ambiguous; use --date-order day-first or month-first",
                        ambiguous.data)
                 .data;
 }

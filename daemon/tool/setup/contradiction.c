@@ -93,7 +93,7 @@ const char *contradiction_check_missing_headings(const ResponseSample *s)
         if (counts[LIKENESS_CERTAIN] == 0 &&
             (counts[LIKENESS_ALIKE] == 0 || counts[LIKENESS_UNLIKE] > 0 || is_numbered))
                 return NULL;
-        return "the headings are missing: its first row looks like a response. Add a first row that names the columns";
+        return "it has no headings: its first row looks like a response. Add a first row that names the columns";
 }
 
 /* ---- Counts in place of responses ---- */
@@ -198,9 +198,9 @@ const char *contradiction_check_summary_table(const ResponseSample *s, SourcePla
                 const bool is_beside_scale = lists_only_scale && (largest > 10 || !leaf_is_labelled_as_score(s, leaf));
                 if (is_named ? has_each_score_once_per_group(s, score) : is_beside_scale && largest > 10)
                         return arena_textf(s->arena,
-                                           "it is a summary: each score has one row, and \"%s\" seems to count its "
-                                           "responses. Export one row per response; if the rows are single "
-                                           "responses, remove that column",
+                                           "it looks like a summary: each score has one row, and \"%s\" seems to "
+                                           "count the responses. Export one row per response. If the rows are "
+                                           "individual responses, remove that column",
                                            sample_example_text(s->arena, leaf_title(leaf)))
                                 .data;
                 plan->counts = is_beside_scale || heading_clearly_names_count(leaf) ? leaf : plan->counts;
@@ -360,7 +360,7 @@ static const char *question_choices_text(const ResponseSample *s, const Question
                 if (q->scores > 0)
                         buffer_putf(&b, "  (answers from %g to %g)", q->lowest, q->highest);
         }
-        return arena_textf(s->arena, "Choose one, as with --question %s; \"all\" pools them:%s",
+        return arena_textf(s->arena, "Choose one, for example with --question %s, or use \"all\" to combine them:%s",
                            shell_argument_quote(s->arena, example->text), buffer_text(&b).data)
                 .data;
 }
@@ -398,14 +398,14 @@ const char *sample_narrow_to_chosen_question(ResponseSample *s, const SampleLeaf
                         column = leaf;
         }
         if (!column || column->filled == 0)
-                return given.data ? "--question: no column of the sample names such a question" : NULL;
+                return given.data ? "--question matches no question in the sample" : NULL;
         const QuestionList list = questions_list(s, column, answers);
         plan->questions = column;
         plan->question = given.data ? question_find_by_text(s, &list, given) : TEXT_NONE;
         if (!plan->question.data)
-                return arena_textf(s->arena, "%s holds the answers to different kinds of question (see %s)%s. %s",
+                return arena_textf(s->arena, "%s contains answers to different kinds of question (see %s)%s. %s",
                                    answers->path.data, column->path.data,
-                                   given.data ? ", and --question fits none or several" : "",
+                                   given.data ? ", and --question does not match exactly one of them" : "",
                                    question_choices_text(s, &list))
                         .data;
         sample_filter_by_question(s, column, plan->question, answers);
@@ -515,13 +515,13 @@ UnreadAnswers contradiction_check_off_scale_words(const ResponseSample *s, const
         if (words.answers < 2 || (words.answers == words.count && !score->labels))
                 return (UnreadAnswers){ 0 };
         const Text scale = scale_option_with_unread_words(s, score, &words);
-        buffer_putf(&b, "%s has answers that are not numbers and not on its scale:", score->leaf->path.data);
+        buffer_putf(&b, "%s has answers that are neither numbers nor on its scale:", score->leaf->path.data);
         for (size_t i = 0; i < words.count; i++)
                 buffer_putf(&b, "%s \"%s\"", i > 0 ? "," : "", sample_example_text(s->arena, words.items[i]));
         if (scale.data)
                 buffer_putf(&b,
-                            ". Move each to its place, from worst to best, or delete it if it means no answer, and add "
-                            "the answers that nobody chose: --scale %s",
+                            ". Edit this option so that it lists all possible answers from worst to best, including "
+                            "those that nobody chose, and omit any that mean \"no answer\": --scale %s",
                             shell_argument_quote(s->arena, scale));
         return (UnreadAnswers){ buffer_text(&b).data, scale };
 }

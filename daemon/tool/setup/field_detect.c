@@ -312,7 +312,8 @@ static void submission_time_detect(Detector *d)
         if (!best || time_tier(d, best) == TIME_OF_RESPONSE)
                 return;
         if (time_tier(d, best) == TIME_OF_ROW_CHANGE)
-                *doubt = "any change of a row makes its response look new. Prefer a column with the time of the answer";
+                *doubt = "any change to a row makes its response look new. Use a column with the submission time "
+                         "instead";
         if (time_tier(d, best) == TIME_UNNAMED)
                 *doubt = "it contains times, but they may not be submission times";
         /* A plain "created_at" may be when the survey was sent, or when the customer signed up. */

@@ -155,8 +155,9 @@ static void counts_put(Preview *p, size_t count, Text rule)
         count_line_put_unless_zero(b, "  ", p->repeated, "repeated an earlier response ID");
         count_line_put_unless_zero(b, "", p->ignored, "came from previews or tests and would be ignored");
         count_line_put_unless_zero(b, "", count - p->ignored - p->judged, "had no ID or no valid score");
-        count_line_put_unless_zero(b, "", p->undated,
-                                   "had an unreadable time, so Kafka's is used (see source.timestamp_format)");
+        count_line_put_unless_zero(
+                b, "", p->undated,
+                "had an unreadable time, so Kafka's timestamp is used (see source.timestamp_format)");
 }
 
 static const char *no_alerts_explanation(const Preview *p)
@@ -200,14 +201,15 @@ static void doubts_warn(Previewer *x, const SourcePlan *plan)
                 const FieldPlace *place = x->config->sources->place_of[field];
                 const char *doubt = plan->chosen[field] ? NULL : plan->detected.doubts[field];
                 if (doubt && place && text_equal(place->paths->text, plan->detected.fields[field]->path))
-                        buffer_putf(b, "unsure about --%s " TEXT_F ": %s\n", OPTIONS[field],
+                        buffer_putf(b, "please check --%s " TEXT_F ": %s\n", OPTIONS[field],
                                     TEXT_ARG(place->paths->text), doubt);
         }
         if (plan->is_score_guessed)
-                buffer_putf(b, "unsure about --score %s: its values look like scores, but its name does not\n",
+                buffer_putf(b,
+                            "please check --score %s: its values look like scores, but its name does not suggest one\n",
                             score->leaf->path.data);
         if (plan->questions && !plan->question.data)
-                buffer_putf(b, "%s holds the answers to different kinds of question. Choose one with --question\n",
+                buffer_putf(b, "%s contains answers to different kinds of question. Choose one with --question\n",
                             score->leaf->path.data);
         if (plan->value.mixes_currencies)
                 buffer_putf(b, "%s has amounts in several currencies, which reports add up without converting them\n",
@@ -222,7 +224,7 @@ static void doubts_warn(Previewer *x, const SourcePlan *plan)
         if (unread)
                 buffer_putf(b, "%s\n", unread);
         if (score->doubt)
-                buffer_putf(b, "unsure about --scale %s: %s\n", score_scale_text(score, b->arena).data, score->doubt);
+                buffer_putf(b, "please check --scale %s: %s\n", score_scale_text(score, b->arena).data, score->doubt);
         else if (score->leaf && x->sample->count > 0 && score_warning_template(score))
                 buffer_putf(b, "%s\n",
                             score_phrase_format(score, leaf_title(score->leaf), score_warning_template(score), NULL,

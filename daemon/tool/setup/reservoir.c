@@ -48,7 +48,7 @@ const char *sample_read_file(ResponseFile *file, ResponseSample *ret)
         if (ret->leaf_count >= SAMPLE_LEAVES_MAX)
                 response_file_warn(file, arena_textf(file->arena,
                                                      "only the first %d columns are searched for the score and the "
-                                                     "other fields; name a later one with an option such as --score",
+                                                     "other fields; select a later one with an option such as --score",
                                                      SAMPLE_LEAVES_MAX));
         return ret->count == 0 ? unreadable : NULL;
 }

@@ -27,13 +27,13 @@ static const char *columns_find(CommentFile *f, const Text *headings)
                 if (fault)
                         return fault;
                 if (f->leaves[i] && !text_integer(headings[i], &(int64_t){ 0 }) && heading_is_repeated(s, f->leaves[i]))
-                        return arena_textf(s->arena, "several columns are called %s; choose one by its number:%s",
+                        return arena_textf(s->arena, "several columns are named %s; choose one by its number:%s",
                                            report_quote(s->arena, headings[i]),
                                            leaves_menu_text(s->arena, sample_menu_leaves(s)))
                                 .data;
         }
         if (f->leaves[COMMENT_LABEL] == f->leaves[COMMENT_TEXT])
-                return "the text and the label are the same column";
+                return "--text and --label name the same column";
         if (!f->leaves[COMMENT_SCORE])
                 f->leaves[COMMENT_SCORE] = sample_find_non_staff_leaf(s, "nps|nps score|csat|score|rating");
         return NULL;
@@ -113,10 +113,10 @@ static const char *scale_and_threshold_choose(const CommentFile *f, Text scale, 
         ScoreChoice *score = &l->score;
         *score = score_scale_detect(&f->sample, leaf);
         if (scale.data && !score_scale_set(score, scale))
-                return "--scale takes " SCALE_FORMS;
+                return "--scale must be " SCALE_FORMS;
         score_direction_check_and_correct(&f->sample, (LeafList){ &text, 1 }, NULL, score);
         if (score->doubt)
-                examples_warn(l->examples, "unsure of --scale %s: %s", score_scale_text(score, arena).data,
+                examples_warn(l->examples, "please check --scale %s: %s", score_scale_text(score, arena).data,
                               score->doubt);
         else if (score_warning_template(score))
                 examples_warn(

@@ -240,13 +240,13 @@ const char *examples_prepare(Examples *examples)
                         .data;
         if (examples->count < EXAMPLES_MIN || !has_enough_positives_and_negatives(examples))
                 return arena_textf(arena,
-                                   "the labels are too one-sided or too scattered: %s; training needs at least %d "
-                                   "comments with a label and %d with other labels%s",
+                                   "the labels are too unbalanced or too varied: %s; training needs at least %d "
+                                   "comments with one label and %d with other labels%s",
                                    label_groups_text(groups, count, arena), EXAMPLES_PER_SIDE_MIN,
                                    EXAMPLES_PER_SIDE_MIN, empty_cells > 0 ? ". An empty cell does not mean \"no\"" : "")
                         .data;
         if (frequent < count)
-                examples_warn(examples, "labels with fewer than %d comments are left out: %s", EXAMPLES_PER_LABEL_MIN,
+                examples_warn(examples, "labels with fewer than %d comments are skipped: %s", EXAMPLES_PER_LABEL_MIN,
                               label_groups_text(groups + frequent, count - frequent, arena));
         return NULL;
 }

@@ -81,7 +81,7 @@ def test_faulty_rows_fall_back_and_the_rest_applies(env: Env) -> None:
     people.write_text(people.read_text().replace("Finn Shaw", "Shaw, Finn").replace("Sales-North", "Sales,North"))
     check = subprocess.run([DAEMON, "-t", "-c", company.daemon.config], capture_output=True, text=True, check=False)
     assert check.returncode == 0 and check.stderr.count("their previous row stays in effect") == 3
-    assert "names another owner" in json.dumps(company.daemon.ask("reload", "--plan"))
+    assert "names a different owner" in json.dumps(company.daemon.ask("reload", "--plan"))
     company.ctl("reload")
 
     assert link.ask().status == 404 and api.ask(Authorization="Bearer " + "t" * 32).status == 401
@@ -229,7 +229,7 @@ def test_a_reused_id_makes_a_leaver_and_a_joiner(env: Env) -> None:
     company.configure()
     plan = company.output("reload", "--plan")
     assert "#1 from Ana Lima (ana:former) to Pia Lima (ana)" in plan and "1 new" in plan and "renumbered" not in plan
-    assert plan.count("name and address have both changed") == 1
+    assert plan.count("both the name and the email address have changed") == 1
     company.ctl("reload")
     eventually(lambda: owners(company) == {1: "ana", 2: "cara"}, "the cases are handed over")
     eventually(lambda: any(m["data"]["recipient"]["name"] == "Pia Lima" for m in sent(company)), "she is alerted")

@@ -53,7 +53,7 @@ def test_a_calendar_that_is_subscribed_to_counts_and_goes_on_while_it_cannot_be_
                   f"DTSTART;VALUE=DATE:{day(-1):%Y%m%d}\nDURATION:P5D\nEND:VEVENT\nEND:VCALENDAR\n")
     assert '"taken_over":{"from":"ana","why":"away"}' in receivers.await_records(1, path="/hook/ben")[0]["body"]
     served.append(served[-1][:60])
-    assert "not one whole calendar" in receivers.await_records(1, path="/hook/ines")[0]["body"]
+    assert "not a complete calendar" in receivers.await_records(1, path="/hook/ines")[0]["body"]
     assert daemon.stop() == 0
     assert [each["person"] for each in daemon.start().ctl("away")] == ["ana"]
     served.append(served[0])

@@ -107,7 +107,7 @@ def test_tables_and_channels_that_nothing_uses_cause_warnings(env: Env):
     eventually(lambda: (env.folder / "control.sock").exists(), "the daemon listens")
     for said in (check, ctl(env, "reload")):
         assert "territories.csv: warning: no route uses this table" in said and "groups.csv: warning" in said, said
-        assert '{ when = "exists territory"; owner = "territory"; },' in said and 'nothing uses channel "room"' in said, said
+        assert '{ when = "exists territory"; owner = "territory"; },' in said and 'channel "room" is not used' in said, said
     env.config("127.0.0.1:9", "nothing", None, room | territories(UKI="desk") | {MAIN: {"reports.wins": "room", "hours": "24/7",
                                                                                         "compatibility": "0.5"}})
     assert subprocess.run([DAEMON, "-t", "-c", daemon.config], capture_output=True, text=True, check=True).stderr == ""
@@ -127,7 +127,7 @@ def test_the_last_day_of_the_catch_all_is_announced_and_stops_nothing(env: Env):
     daemon, configure = started(env, {MAIN: {"operators": ["joe"]}}, (1, "Nowhere"))
     configure({"people.csv": [p | {"until": "2090-01-31"} if p["id"] == "joe" else p for p in PEOPLE]})
     said = ctl(env, "reload")
-    assert 'owner "joe" of the last route has a last day' in said and "every operator has a last day" in said, said
+    assert 'owner "joe" of the last route has an end date' in said and "every operator has an end date" in said, said
     assert daemon.stop() == 0
 
     for path in (env.folder / "closedloop.db.in-force/people.csv", daemon.config.parent / "people.csv"):
@@ -135,5 +135,5 @@ def test_the_last_day_of_the_catch_all_is_announced_and_stops_nothing(env: Env):
     daemon.start()
     eventually(lambda: daemon.ctl("cases")[0]["owner"] == "ines", "his manager has the case")
     assert "catch_all_left" in [trouble["problem"] for trouble in daemon.ctl("status")["troubles"]]
-    assert 'is not active today, by the dates in people.csv ("ines" gets its cases)' in ctl(env, "reload")
+    assert 'is not active today according to the dates in people.csv ("ines" gets its cases)' in ctl(env, "reload")
     assert daemon.stop() == 0

@@ -141,7 +141,7 @@ def test_a_warning_is_said_by_the_check_by_a_reload_and_in_the_log_and_refuses_n
     daemon, _ = crew(env)
     source = env.folder / "etc" / "sources.d" / "survey.conf"
     source.write_text(source.read_text(encoding="utf-8").replace("customer = ", "customer_id = "), encoding="utf-8")
-    said = 'field "customer_id" is a custom field without a built-in meaning; did you mean "customer"'
+    said = 'field "customer_id" is treated as a custom field; did you mean the built-in field "customer"'
     done = subprocess.run([str(DAEMON), "-t", "-c", str(daemon.config)], capture_output=True, text=True, check=True)
     assert said in done.stderr, done
     done = ctl(daemon, "reload")

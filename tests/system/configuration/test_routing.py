@@ -85,7 +85,7 @@ def test_a_gap_never_suppresses_a_call(env: Env):
 def test_the_next_route_supplies_only_the_owner_and_inform_gets_the_alert(env: Env):
     response = "answer r-1 customer=c nps=1 account_owner=nora territory=UKI"
     configure(env, files(None))
-    assert "people in a route's inform would get the alert" in check(env)
+    assert "people in a route's inform list would get the alert" in check(env)
     play(env, response, "expect joe gets alert", "expect nothing else")
     changes = files("0.6", routes=(BY_OWNER[0], BY_OWNER[1] | {"mode": "shadow"}, BY_OWNER[2]))
     configure(env, changes)
@@ -106,7 +106,7 @@ def test_routes_have_names_and_test_severity_and_source(env: Env):
     assert "a case for joe" in map_test(env, {"origin": "web"}), "a mapped field wins"
     configure(env, files(None, routes=({"name": "a", "when": "severity = 'urgent' or source = 'shop'", "owner": "ben"}, {"name": "a", "owner": "joe"})))
     said = check(env)
-    assert all(words in said for words in ('unknown severity "urgent"', 'unknown source "shop"; use one of "survey"', "defined already")), said
+    assert all(words in said for words in ('unknown severity "urgent"', 'unknown source "shop"; use one of "survey"', "already defined")), said
 
 
 def test_warnings_about_territories_and_groups(env: Env):
@@ -168,7 +168,7 @@ def test_a_token_for_a_range_or_prefix_gets_a_warning(env: Env):
         api = {"tokens": ({"name": "crm", "token": {"file": str(env.folder / "hook.key")}, "territory": scope},)}
         configure(env, changes | {MAIN: changes[MAIN] | {"web": page(env), "api": api}})
         said = check(env)
-        assert ("only cases whose territory is written exactly so" in said) == is_warned, said
+        assert ("only cases whose territory is exactly this text" in said) == is_warned, said
 
 
 def test_the_recipes_of_the_manual(env: Env):
@@ -254,7 +254,7 @@ def test_a_rule_without_a_policy_uses_the_default_and_routes_stay_in_the_main_fi
     configure(env, files("0.6") | {"policies.d/default.conf": {"policy": {"window": "2 hours"}}})
     play(env, "answer r-1 customer=a nps=3", "expect joe gets alert", 'expect it says "12:00"')
     configure(env, files("0.6", routes=None) | {"rules.d/routes.conf": {"routes": BY_OWNER}})
-    assert "routes stay in closedloopd.conf" in check(env) and "did you mean" not in check(env)
+    assert "routes must be in closedloopd.conf" in check(env) and "did you mean" not in check(env)
 
 
 def test_the_escalation_trial_of_the_manual_works_with_the_sample(env: Env):

@@ -79,7 +79,7 @@ def test_a_change_too_large_to_list_is_summed_up(env: Env) -> None:
     site = Site(env, "territories.csv")
     site.start()
     site.write(15_000)
-    assert "further new rows (not listed, because of the memory limit)" in site.ctl("reload", "--plan").stdout
+    assert "more new rows (not listed because of the memory limit)" in site.ctl("reload", "--plan").stdout
 
 
 def test_a_restart_takes_a_table_that_a_reload_cannot_hold_twice(env: Env) -> None:

@@ -38,17 +38,17 @@ def test_the_configuration_check_says_what_to_add(env: Env) -> None:
     def warnings() -> str:
         return subprocess.run([DAEMON, "-t", "-c", config], capture_output=True, text=True, check=True).stderr
 
-    assert 'channel "main": people cannot respond from a team channel; add web' in warnings()
+    assert 'channel "main": people cannot record their calls from a team channel' in warnings()
     config.write_text(config.read_text().replace('"0.6"', '"0.5"'))       # which detects no team channel
-    assert 'channel "main": people cannot respond without a shell on this server; add inbox' in warnings()
+    assert 'channel "main": people cannot record their calls without shell access to this server; add inbox' in warnings()
     assert "add direct = true" in warnings()
     config.write_text(config.read_text() + f'inbox = {{ address = "{MAILBOX}"; }};\nhours = "24/7";\n')
     channel = config.parent / "channels.d" / "main.conf"
     channel.write_text(channel.read_text().replace("type =", "direct = true; type ="))
     assert [line.partition(";")[0] for line in warnings().splitlines()] == [
-        "groups.csv: warning: no route, territory or policy names any of these groups",
-        'channels.d/hooks.conf:2: warning: nothing uses channel "hook-ana"',
-        'channels.d/hooks.conf:12: warning: nothing uses channel "hook-ben"']
+        "groups.csv: warning: no route, territory or policy uses these groups",
+        'channels.d/hooks.conf:2: warning: channel "hook-ana"',
+        'channels.d/hooks.conf:12: warning: channel "hook-ben"']
     channel.write_text(channel.read_text().replace('direct = true; type = "mattermost"', 'type = "teams"'))
     people = config.with_name("people.csv")
     people.write_text(people.read_text().replace("ben@example.com", ""))

@@ -90,7 +90,7 @@ def test_one_row_per_answer_needs_a_question(env: Env) -> None:
     assert (result["nps"], result["responses"], result["other_answers"], result["ignored"], result["warnings"]) == (40, 20, 40, 0, [])
     assert flagged(env, file, "--question", "recommend") == [4, 4]
     assert ctl("assess", file, "--question", "staff")["scores"][0]["scale"] == "1-5"
-    assert all("none or several" in message for message in refusals(env, file, 64, "--question", "1-5"))
+    assert all("does not match exactly one" in message for message in refusals(env, file, 64, "--question", "1-5"))
     assert "combine them" in ctl("assess", file, "--question", "all", "--scale", "0-10")["warnings"][0]
 
 
@@ -126,7 +126,7 @@ def test_a_table_of_counts_is_refused(env: Env) -> None:
     files += [export(env, {"NPS": range(11), "Spring": counts}), export(env, {"ID": range(1, 12), "NPS": range(11), "Count": counts}),
               export(env, {"Region": ["North"] * 11 + ["South"] * 11, "NPS": [*range(11)] * 2, "Number of responses": counts * 2})]
     for file in files:
-        assert all("is a summary" in message for message in refusals(env, file, 65))
+        assert all("looks like a summary" in message for message in refusals(env, file, 65))
     daily = export(env, {"Date": [f"2026-03-{1 + i:02}" for i in range(11)], "NPS": NPS[:11], "Responses": counts})
     for file in daily, export(env, {"Rating": range(1, 6), "Shop A": [1, 1, 2, 6, 9]}):
         assert all("contain response counts" in "".join(result["warnings"]) for result in (ctl("assess", file), initialised(file)[0]))
@@ -135,12 +135,12 @@ def test_a_table_of_counts_is_refused(env: Env) -> None:
 def test_missing_headings_are_refused_without_quoting_the_first_row(env: Env) -> None:
     for options in (), ("--score", "1"):
         for message in refusals(env, EXPORTS / "09-no-headings.csv", 65, *options):
-            assert "headings are missing" in message and "Okafor" not in message
+            assert "has no headings" in message and "Okafor" not in message
     for row in "R{i};{score};Zu spät in Woche {i}", "c{i}@example.com,{score}", "{score}", "{i},{score},{score}", "c{i},Satisfeito", \
             "2026-03-02 10:15,{score}{remark}":
         file = env.folder / "bare.csv"
         file.write_text("".join(row.format(i=100 + i, score=score, remark="" if i else " or so") + "\n" for i, score in enumerate(NPS[:20])))
-        assert all("headings are missing" in message for message in refusals(env, file, 65)), row
+        assert all("has no headings" in message for message in refusals(env, file, 65)), row
 
 
 def test_a_count_of_responses_beside_an_id_is_named(env: Env) -> None:

@@ -42,7 +42,7 @@ def test_titles_and_summaries_are_not_the_header(env: Env) -> None:
                   "Response,,Customer,Answers,\n", "Filter,Region,EMEA\n"):
         done = rehearse(export(env, f"{above}{HEADER}\n{body()}"))
         assert done.returncode == 0 and json.loads(done.stdout) == expected, (above, done)
-    assert "header in line 2" in rehearse(export(env, f"Title\n{HEADER}\n{body()}a9,2026-01-19,P-9,1,Late, again\n")).stderr
+    assert "header on line 2" in rehearse(export(env, f"Title\n{HEADER}\n{body()}a9,2026-01-19,P-9,1,Late, again\n")).stderr
 
 
 def test_unknown_headings_beat_a_summary_and_responses_with_known_words(env: Env) -> None:
@@ -106,13 +106,13 @@ def test_hours_in_a_doubtful_time_zone_are_reported(env: Env) -> None:
     (configured(env, {}) / "holidays").mkdir()
     configured(env, {f"holidays/{code}.ics": calendar for code in ("br", "is", "jp", "de", "gb", "us", "de-by")})
     assert warnings(env, "hours,time_zone,unit", f"{hours},,", f"{hours},UTC,", f"{hours},,South", ",,") == {
-        "ana": "working hours are read in UTC, because no time zone is set; set time_zone"}
+        "ana": "working hours are interpreted in UTC, because no time zone is set; set time_zone"}
     assert list(warnings(env, "hours,country", f"{hours},br", f"{hours},de-by", f"{hours},Iceland", f"{hours},", settings=utc)) == ["ana", "ben"]
     assert list(warnings(env, "hours,phone,time_zone", f"{hours},+55 11 5550 0103,Etc/UTC", f"{hours},+354 555 0103,",
                          f"{hours},+55 11 5550 0103,America/Recife", f"{hours},555 0103,", settings=utc)) == ["ana"]
     assert warnings(env, "hours,country,time_zone", f"{hours},Japan,", f"{hours},Deutschland,", f"{hours},United Kingdom,Europe/Paris",
                     f"{hours},DEU,", settings='time_zone = "Europe/Paris";') == {
-        "ana": 'working hours are read in Europe/Paris, but the country is "Japan"; set time_zone'}
+        "ana": 'working hours are interpreted in Europe/Paris, but the country is "Japan"; set time_zone'}
     assert warnings(env, "hours,country", f"{hours},United States of America", settings='time_zone = "America/Denver";') == {}
 
 

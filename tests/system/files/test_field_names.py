@@ -44,9 +44,9 @@ def test_other_phones_and_other_values_are_not_mapped(env: Env) -> None:
     columns = {"repPhone": phone, "agent_mobile_phone": phone, "phoneCallId": lambda i: 88123400 + i, "mobile": lambda i: i % 2 == 0,
                "phoneType": lambda i: ("work", "home")[i % 2], "phoneVerifiedAt": lambda i: 1790000000 + i}
     trial = Trial(env, records(**columns))
-    assert not trial.first.get("phone") and "is the customer's, map it" not in trial.text
+    assert not trial.first.get("phone") and "is the customer's number, map it" not in trial.text
     trial = Trial(env, records(companyPhone=phone))
-    assert not trial.first.get("phone") and "If companyPhone is the customer's, map it (--phone)" in trial.text
+    assert not trial.first.get("phone") and "If companyPhone is the customer's number, map it with --phone" in trial.text
 
 
 def test_the_customers_name_is_found_by_its_words(env: Env) -> None:

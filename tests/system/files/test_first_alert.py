@@ -172,7 +172,7 @@ def test_the_proposed_link_has_a_private_address_and_records_a_call(env: Env) ->
             ("both", {"eth0": "1.2.3.4", "eth1": "10.0.0.5"}, (private, ("Listen on [10.0.0.5:8080]", ""))),
             ("etc", {"eth0": "10.0.0.5"}, (private, ("Listen on [0.0.0.0:8080]", ""), ("not encrypted", None), ("add HTTPS", None)))):
         terminal = Terminal(env, "init", env.folder / folder, *site.flags, "--smtp", site.smtp, wrapper=network(**interfaces))
-        answer(terminal, ("User name", ""), ("Sender", ""), ("Send a test", "no"), ("Working hours", ""), ("Deadline", ""), *dialogue, ("Write", ""))
+        answer(terminal, ("Username", ""), ("Sender", ""), ("Send a test", "no"), ("Working hours", ""), ("Deadline", ""), *dialogue, ("Write", ""))
         assert terminal.process.wait(60) == 0
     site.edit("0.0.0.0:8080", f"127.0.0.1:{site.port}")
     daemon = site.start()
@@ -185,7 +185,7 @@ def test_the_proposed_link_has_a_private_address_and_records_a_call(env: Env) ->
 def test_the_manuals_trial_escalates_outside_working_hours(env: Env) -> None:
     site, other_day = Installation(env), f"{datetime.now(UTC) + timedelta(days=3):%a}"[:2]
     terminal = Terminal(env, "init", site.etc, *site.flags, "--url", site.url, "--hours", f"{other_day} 09:00-17:00")
-    answer(terminal, ("[email]", ""), ("Mail server", site.smtp), ("User name", ""), ("Sender", ""), ("Send a test", ""), ("Deadline", ""),
+    answer(terminal, ("[email]", ""), ("Mail server", site.smtp), ("Username", ""), ("Sender", ""), ("Send a test", ""), ("Deadline", ""),
            ("Write", ""))
     assert terminal.process.wait(60) == 0 and site.mails("ana", "[TEST]")
     daemon = site.start()

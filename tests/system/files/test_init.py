@@ -68,7 +68,7 @@ class Terminal:
             os.write(self.fd, f"{answer}\n".encode())
 
     def accept_mail_without_pages(self) -> None:
-        for prompt in "the rep", "manager", "Send alerts by", "Mail server", "User name", "Sender":
+        for prompt in "the rep", "manager", "Send alerts by", "Mail server", "Username", "Sender":
             self.expect(prompt, "")
         for prompt, answer in ("Send a test", "no"), ("Time zone", "UTC"), ("Working hours", ""), ("Deadline", ""), ("URL of the web pages", "none"):
             self.expect(prompt, answer)
@@ -139,7 +139,7 @@ def test_init_asks_when_two_fields_could_be_the_score(env: Env) -> None:
     terminal = Terminal(env, "init", etc, "--sample", file)
     for prompt, answer in (("brokers", ""), ("Topic", "surveys"), ("Which field is", "7"), ("Which field is", "2"), ("[1-5]", ""), ("[2]", ""),
                            ("the rep", "ana"), ("the rep", "ana@example.com"), ("manager", "ana@example.org"), ("Send alerts by", ""),
-                           ("Mail server", ""), ("User name", ""), ("Sender", ""), ("Send a test", "no"), ("Time zone", "europe/berlin"),
+                           ("Mail server", ""), ("Username", ""), ("Sender", ""), ("Send a test", "no"), ("Time zone", "europe/berlin"),
                            ("Working hours", "9 to 5"), ("Working hours", ""), ("Deadline", ""), ("URL of the web pages", "none"), ("Write", "y")):
         terminal.expect(prompt, answer)
     assert terminal.process.wait(60) == 0
@@ -167,7 +167,7 @@ def test_init_explains_the_deadline_and_asks_for_it(env: Env) -> None:
                                ("always", "Deadline", "")):
         etc = env.folder / hours[:2]
         terminal = Terminal(env, "init", etc, "--sample", sample(env, *responses()), "--hours", hours, "--time-zone", "Asia/Tokyo")
-        for prompt in "brokers", "Topic", "[0-10]", "[6]", "the rep", "manager", "Send alerts by", "Mail server", "User name", "Sender":
+        for prompt in "brokers", "Topic", "[0-10]", "[6]", "the rep", "manager", "Send alerts by", "Mail server", "Username", "Sender":
             terminal.expect(prompt, "")
         for prompt, reply in (("Send a test", "no"), ("Saturday at 15:00", None), (due, None), ("[24 hours]", "soon"), ("[24 hours]", answer),
                               ("URL of the web pages", "none"), ("Write", "y")):

@@ -42,7 +42,7 @@ def outcome(folder: Path, shape: Platform, sampled: int) -> str:
     done = init(etc, write(folder / "sample", records[:sampled]))
     if done.returncode != 0:
         return "asks" if done.returncode in (64, 65) and ("--score" in done.stderr or "--scale" in done.stderr) else done.stderr
-    if "Warning: unsure about --scale" in done.stdout + done.stderr:
+    if "Warning: please check --scale" in done.stdout + done.stderr:
         return "asks"
     for reply, read in zip(REPLIES, mapped(etc, write(folder / "all", records)), strict=True):
         texts = [text for text in (reply.why, reply.more)[:shape.comments] if text]
@@ -99,10 +99,10 @@ def test_a_counter_is_no_score(env: Env) -> None:
 
 def test_a_doubtful_scale_is_a_warning_or_a_question(env: Env) -> None:
     one = rows(nps=None, rating=2)[:1]
-    assert "unsure about --scale" in Trial(env, one).warnings
+    assert "please check --scale" in Trial(env, one).warnings
     six = rows(nps=None, rating=lambda r: r.stars + 1) * 5
-    assert "cannot tell the scale" in Trial(env, six).text
-    assert "unsure about --scale" in Trial(env, six, "--yes").warnings
+    assert "cannot determine the scale" in Trial(env, six).text
+    assert "please check --scale" in Trial(env, six, "--yes").warnings
     assert Trial(env, one, "--scale", "1-5").first["csat"] == 2
     assert "different kinds" in Trial(env, rows(nps=None, score=lambda r: r.stars, survey_type=lambda r: ("nps", "csat")[r.n % 2])).text
     words = rows(nps=None, rating=lambda r: ("meh", "wow")[r.nps > 6])
@@ -132,7 +132,7 @@ def test_guesses_from_values_alone_are_marked_unsure(env: Env) -> None:
                                            "submitted", REPLIES[0].iso, "--time"),
                                           ({"nps": None, "q1": lambda r: r.nps}, "nps", 2, "--score")):
         trial = Trial(env, rows(**columns))
-        assert trial.first[field] == value and f"unsure about {option}" in trial.warnings, trial.text
+        assert trial.first[field] == value and f"please check {option}" in trial.warnings, trial.text
 
 
 def test_the_preview_counts_outcomes_and_warns_of_nobody_and_everybody(env: Env) -> None:

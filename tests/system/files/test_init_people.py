@@ -96,7 +96,7 @@ def test_unusable_files_are_refused_and_nothing_is_written(env: Env) -> None:
         ("UPN\tTitle\na@shop.org\tRep\n", TERRITORIES, ("--column", "people.id=UPN"), "--column people.email=HEADING"),
         (PEOPLE, TERRITORIES, ("--column", "people.id=UPN"), "2  Full Name"),
         (PEOPLE, TERRITORIES, ("--column", "id=UPN"), "is not a known column"),
-        (PEOPLE, "territory,owner\n1*,zoe\n", (), "no row of --territories"),
+        (PEOPLE, "territory,owner\n1*,zoe\n", (), "none of the owners in --territories"),
         (PEOPLE, TERRITORIES, ("--rep", "zoe@shop.org"), "add the person"),
     ):
         done = run(*command, "--territory", "zip", *tables(env.folder, people, territories), *options)
@@ -192,8 +192,8 @@ def test_a_terminal_asks_which_column_is_which(env: Env) -> None:
     terminal.expect("4  UPN                           a@shop.org")
     for prompt, answer in (("a unique ID", ""), ("a unique ID", "8"), ("a unique ID", "1"), ("the name", "2, 3"), ("the email address", "upn"),
                            ("the manager's", "5"), ("the territory", "TerritoryID"), ("the owner's", "1")):
-        terminal.expect(f"Which column has {prompt}", answer)
-    for prompt in "service [103]", "covers [101]", "Send alerts by", "Mail server", "User name", "Sender":
+        terminal.expect(f"Which column contains {prompt}", answer)
+    for prompt in "service [103]", "covers [101]", "Send alerts by", "Mail server", "Username", "Sender":
         terminal.expect(prompt, "")
     finish(terminal)
     terminal.expect('Unused columns in people.csv: "Abteilung", "Slack"')
@@ -216,7 +216,7 @@ def test_one_column_can_be_the_id_and_the_address(env: Env) -> None:
     for prompt in "Kafka brokers", "Topic", "Scale", "Highest score":
         terminal.expect(prompt, "")
     terminal.expect("a unique ID", "2")
-    terminal.expect("Which column has the email address", "2")
+    terminal.expect("Which column contains the email address", "2")
     terminal.expect("service [a@shop.org]")
 
 

@@ -82,8 +82,8 @@ def test_a_wrong_path_is_refused(env: Env) -> None:
     file, etc = sample(env, *records()), env.folder / "etc"
     for path, words in (
         ("revenue", 'the sample has no "revenue"'),
-        ("account.name", "account.name has no numbers"),
-        ("account", "account has no numbers"),
+        ("account.name", "account.name contains no numbers"),
+        ("account", "account contains no numbers"),
         ("nps", "nps is the score"),
     ):
         done = init(etc, "--sample", file, "--value", path)

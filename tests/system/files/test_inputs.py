@@ -135,7 +135,7 @@ def test_files_saved_in_random_other_forms_give_the_same_result(env: Env) -> Non
         files = {name: resaved(rng, name) for name in ("people.csv", "territories.csv", "groups.csv", "absences.csv", "answers.jsonl")}
         files |= {name: encoded(rng, (BASE / name).read_text()) for name in ("closedloopd.conf", "away.ics", "holidays.ics")}
         ignored = [line for line in checked(env, files).stderr.splitlines() if ".csv" in line and "cost centre" not in line.lower()
-                   and 'manager "eva" is also below them' not in line]      # as in the original
+                   and 'manager "eva" also reports to this person' not in line]      # as in the original
         assert not ignored and rehearsed(env, files) == expected, f"SEED={seed}: {ignored}"
 
 
@@ -203,12 +203,12 @@ def test_a_calendar_of_observances_causes_a_warning(env: Env) -> None:
     events = "".join(f"BEGIN:VEVENT\nUID:{week}\nSUMMARY:Day {week}\nDTSTART;VALUE=DATE:{date(2025, 1, 6) + timedelta(weeks=week):%Y%m%d}\n"
                      f"RRULE:FREQ=YEARLY;BYDAY={week + 1}MO\nEND:VEVENT\n" for week in range(23))
     done = checked(env, {"holidays.ics": f"BEGIN:VCALENDAR\nVERSION:2.0\n{events}END:VCALENDAR\n"})
-    assert done.returncode == 0 and done.stderr.count("23 holidays on weekdays") == 1, done
+    assert done.returncode == 0 and done.stderr.count("23 weekday holidays") == 1, done
     shipped = {path.name: path.read_bytes() for path in (INPUTS.parents[2] / "conf" / "holidays").glob("*.ics")}
     main = (BASE / "closedloopd.conf").read_text().replace("units = (", "units = (" + "".join(
         f'{{ name = "{name}"; holidays = "{name}"; }},\n' for name in shipped))
     done = checked(env, shipped | {"closedloopd.conf": main})
-    assert shipped and done.returncode == 0 and "on weekdays" not in done.stderr, done
+    assert shipped and done.returncode == 0 and "weekday holidays" not in done.stderr, done
 
 
 def test_a_non_breaking_space_in_a_setting_is_named_where_it_matters(env: Env) -> None:

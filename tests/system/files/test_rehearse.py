@@ -115,7 +115,7 @@ def test_all_alerts_on_a_list_count_and_a_shadow_has_none(env: Env) -> None:
 def test_what_cannot_be_rehearsed_is_said(env: Env) -> None:
     configured(env, "new", {})
     for options, code, words in ((["--react", 101], 64, "0 to 100"), (["--within", "2 days"], 64, "working time"),
-                                 (["--until", "2020-01-01"], 64, "after --until"), (["--from", "July"], 64, "not a date"),
+                                 (["--until", "2020-01-01"], 64, "after --until"), (["--from", "July"], 64, "not a valid date"),
                                  (["--source", "shop"], 66, "no source"), (["--file", "new"], 66, "could not read"),
                                  (["--against", "none"], 78, "none"), (["--from", "2021-02-01"], 65, "no responses")):
         assert words in said(env, [answer(1, 10)], *options, code=code), options

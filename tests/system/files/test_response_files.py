@@ -78,20 +78,20 @@ READABLE = {
 UNREADABLE = {
     "it is empty": b" \n",
     "no responses after the header": f"{HEADER}\n".encode(),
-    "the quote that opens here is not closed": f'{CSV}r,2026-02-01,c,2,"Late\n'.encode(),
-    "an .xls spreadsheet": b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1" + bytes(500),
+    "missing closing quote": f'{CSV}r,2026-02-01,c,2,"Late\n'.encode(),
+    "an .xls file": b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1" + bytes(500),
     "it is an archive": gzip.compress(CSV.encode()),
     "a spreadsheet other than .xlsx": archive({"mimetype": b"application/vnd.oasis.opendocument.spreadsheet"}),
     "Avro container": b"Obj\x01\x02",
     "HTML": b"<html><table><tr><td>id,nps\n</td></tr></table></html>",
     "neither CSV nor JSON": b"\x89PNG\r\n\x1a\n" + bytes(100),
-    "damaged or truncated": READABLE["libreoffice"][:-100],
+    "corrupt or truncated": READABLE["libreoffice"][:-100],
     "mismatched tag": edited(SHEET, b"</sheetData>", b""),
     "document type": edited(SHEET, b"<worksheet", b'<!DOCTYPE a [<!ENTITY b "c">]><worksheet'),
     "too large when unpacked": edited("xl/workbook.xml", b"<sheets>", b"<a/>" * (2 << 20) + b"<sheets>"),
     "too many sheets": edited("xl/workbook.xml", b"<sheets>", b"<sheets>" + b'<sheet name="a"/>' * 1024),
     "a cell or tag is too large": edited(SHEET, b"<v>", b"<v>" + b"1" * (2 << 20)),
-    "a text that is missing": edited(SHEET, b"<v>0</v>", b"<v>9999</v>"),
+    "a missing string": edited(SHEET, b"<v>0</v>", b"<v>9999</v>"),
     "choose one with --sheet": (WORKBOOKS / "two-sheets.xlsx").read_bytes(),
 }
 
@@ -155,7 +155,7 @@ def test_workbooks_have_the_values_of_the_csv_file(env: Env) -> None:
         assert ctl("assess", WORKBOOKS / f"{name}.xlsx")["revenue_at_risk"] == sum(float(r["Revenue"]) for r in RECORDS if r["nps"] <= 6)
     assert 'largest sheet, "Data"' in ctl("assess", WORKBOOKS / "xlsxwriter.xlsx")["warnings"][0]
     done = run(CTL, "assess", WORKBOOKS / "uncalculated.xlsx")
-    assert done.returncode != 0 and "without a saved result count as empty: 60" in done.stderr, done
+    assert done.returncode != 0 and "without a saved result are treated as empty (60 found)" in done.stderr, done
 
 
 def test_the_daemon_tests_a_workbook_without_linking_its_libraries(env: Env) -> None:

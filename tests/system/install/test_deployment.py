@@ -92,7 +92,7 @@ def test_every_log_line_is_json(env: Env):
     lines = [json.loads(line) for line in daemon.log.read_text().splitlines()]
     assert all(datetime.fromisoformat(line["time"]).tzinfo for line in lines)
     assert {"debug", "notice", "warning", "error"} <= {line["level"] for line in lines}
-    assert "fields has no id" in lines[0]["message"] and "bad.conf" in lines[-1]["message"]
+    assert "no id field is mapped" in lines[0]["message"] and "bad.conf" in lines[-1]["message"]
     failed = next(line for line in lines if "delivery" in line)
     assert failed["channel"].startswith("hook-") and failed["case"] > 0 and len(failed["message_id"]) == 32
 

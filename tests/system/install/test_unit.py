@@ -533,4 +533,4 @@ def test_the_sample_configuration_is_adapted_with_the_commands_of_the_manual(env
     checked = said["closedloopd -t"].stdout + said["closedloopd -t"].stderr
     warned = {line.partition(":")[0] for line in checked.splitlines() if not line.startswith(" ")}
     assert warned == {"channels.d/company.conf", "territories.csv", "groups.csv"}, "only: no page or inbox yet, and the unused tables"
-    assert "cannot respond without a shell on this server" in checked
+    assert "cannot record their calls without shell access" in checked

@@ -74,7 +74,7 @@ def test_init_follows_the_changes_of_a_row(env: Env) -> None:
         done = init(etc, "--sample", sample(env, record))
         source = (etc / "sources.d" / "survey.conf").read_text()
         assert f'submitted = "{time}"' in source and ('updates = "7 days"' in source) == follows, source
-        assert ("any change of a row" in done.stdout) == (time == "after.updated_at"), done
+        assert ("any change to a row" in done.stdout) == (time == "after.updated_at"), done
 
 
 def test_old_rows_of_a_snapshot_raise_no_alarm_and_wait_for_no_call(env: Env) -> None:

@@ -155,7 +155,7 @@ def test_dead_letters_name_the_cause_and_are_replayed_once_it_is_fixed(env: Env)
 
     unknown = b"\0\0\0\0\x63" + value("avro_v1.bin")[5:].replace(b"a-001", b"a-101").replace(b"C-701", b"C-801")
     consume(t, raw_line(unknown), raw_line(value("avro_v2.bin")[:30]), raw_line(value("protobuf_v1.bin")[:-1]))
-    wanted = {"unknown schema id 99", "corrupt Avro record: unexpected end of data", "corrupt Protobuf record: unexpected end of data"}
+    wanted = {"unknown schema ID 99", "corrupt Avro record: unexpected end of data", "corrupt Protobuf record: unexpected end of data"}
     eventually(lambda: wanted <= set(reasons(t, 3)), f"{wanted}")
     t.registry.responses["/schemas/ids/99"] = t.registry.responses["/schemas/ids/1"]
     assert t.daemon.ctl("replay", "--all")["replayed"] == 1

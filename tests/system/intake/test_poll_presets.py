@@ -167,8 +167,8 @@ def test_init_polls_only_on_request_and_says_what_is_missing(env: Env) -> None:
     for options, words in (
             (("--preset", "typeform", "--poll", "1"), "surveymonkey"), (("--poll", "1"), "--preset"),
             (("--preset", "surveymonkey", "--poll", "510"), "--token-file"),
-            (("--preset", "surveymonkey", "--token-file", token), "need --poll"),
-            (("--preset", "surveymonkey", "--poll", "510", "--token-file", token, "--client-id", "x"), "does not take --client-id"),
+            (("--preset", "surveymonkey", "--token-file", token), "require --poll"),
+            (("--preset", "surveymonkey", "--poll", "510", "--token-file", token, "--client-id", "x"), "does not use --client-id"),
             (("--preset", "surveymonkey", "--poll", "https://example.com/r/510", "--token-file", token), "an ID"),
             (("--preset", "zendesk", "--poll", "example", "--token-file", token), "host name"),
             (("--preset", "zendesk", "--poll", "example.zendesk.com", "--token-file", token), "--client-id"),

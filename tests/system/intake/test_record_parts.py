@@ -65,7 +65,7 @@ def test_a_key_is_decoded_with_its_own_schema(env: Env):
             raw_line(value + b"\x06C-2\x04", (5_000_000_000).to_bytes(8, "big")),
             raw_line(value + b"\x06C-3\x04", (999).to_bytes(5, "big") + b"\x08r-18"))
     await_alerts(t, {"r-17", "5000000000"})
-    assert reasons(t, 1) == ["key: unknown schema id 999"]
+    assert reasons(t, 1) == ["key: unknown schema ID 999"]
     assert rehearsed(t) == (2, 2)
 
 

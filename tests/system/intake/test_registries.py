@@ -64,7 +64,7 @@ def test_apicurios_global_and_content_ids_are_kept_apart(env: Env):
                       f"{NATIVE}/ids/globalIds/4": NO_ARTIFACT}, COMPATIBLE)
     assert [score(t, body(), globalId=2), score(t, body(), contentId=2), score(t, prefixed(2))] == [2, 10, 10]
     assert [score(t, prefixed(number, size=8)) for number in (2, 3, 4)] == [2, 2, 2]
-    assert score(t, body(), globalId=4) == "unknown schema id 4"
+    assert score(t, body(), globalId=4) == "unknown schema ID 4"
     configure(t, SOURCE, {"apicurio_ids": "content"})
     assert [score(t, prefixed(2, size=8)), score(t, body(), globalId=2)] == [10, 2]
     configure(t, SOURCE, {"apicurio_ids": "global"})
@@ -124,7 +124,7 @@ def test_schemas_that_the_last_release_stored_by_id_alone_serve_only_erasure(env
     t = prepare(env, {}, kafka=env.kafka())
     t.daemon = env.daemon(t.settings).start()
     consume(t, raw_line(b"\0\0\0\0\2\xce\x49\x10Ida Gone"))
-    assert reasons(t, 1) == ["unknown schema id 2"]
+    assert reasons(t, 1) == ["unknown schema ID 2"]
     assert t.daemon.stop() == 0
     numeric = json.dumps({"type": "record", "name": "R", "fields": [{"name": "customer", "type": "long"}, {"name": "n", "type": "string"}]})
     with sqlite3.connect(t.settings["store"]["sqlite"]) as database:

@@ -711,4 +711,4 @@ def test_an_ordinary_user_who_checks_the_configuration_gets_one_line_that_helps(
     said = subprocess.run(["setpriv", "--reuid=65534", "--regid=65534", "--clear-groups", str(env.daemon({}).program), "-t", "-c",
                            str(folder / "closedloopd.conf")], capture_output=True, text=True, check=False)
     assert said.returncode == 78, said
-    assert said.stderr == ("closedloopd.conf: this user may not read it; run this as root (sudo), or as the service's user\n"), said
+    assert said.stderr == ("closedloopd.conf: permission denied; run this command with sudo, or as the service's user\n"), said

@@ -235,7 +235,7 @@ def test_a_case_of_which_nobody_will_hear_for_weeks(env: Env):
     site.send([record("short"), record("long")])
     reported(2, 1)
     site.reload(ladder("30 days", 2, at="any time"))
-    assert "this alert comes 30 days after the response" in site.test_config()
+    assert "this alert is due 30 days after the response" in site.test_config()
     site.send([record("late")])
     reported(3, 2)
     today = datetime.now(UTC).date()

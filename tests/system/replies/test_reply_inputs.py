@@ -140,6 +140,6 @@ def test_a_bad_event_in_a_feed_is_logged_and_the_others_count(env: Env) -> None:
     threading.Thread(target=server.serve_forever, daemon=True).start()
     env.cleanup.callback(server.shutdown)
     daemon = Team(env, {"absences": [f"http://127.0.0.1:{server.server_port}/leave.ics"]}).daemon
-    eventually(lambda: "event 1 is skipped: there is no such date" in daemon.log.read_text(encoding="utf-8"), "the warning is logged")
+    eventually(lambda: "skipped event 1: its date does not exist" in daemon.log.read_text(encoding="utf-8"), "the warning is logged")
     assert [row["person"] for row in daemon.ctl("away")] == ["ana"]
     assert "surgery" not in daemon.log.read_text(encoding="utf-8")

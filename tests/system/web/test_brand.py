@@ -34,7 +34,7 @@ def test_a_pale_company_colour_stays_legible_and_files_are_self_contained(env: E
 
 
 @pytest.mark.parametrize(("option", "value", "error"), [
-    ("color", "red; }", 'is not a colour such as "#0b5d4e"'), ("logo", "people.csv", "not a PNG, JPEG or SVG image"),
+    ("color", "red; }", 'is not a valid colour; write it as "#0b5d4e"'), ("logo", "people.csv", "not a PNG, JPEG or SVG image"),
     ("logo", "missing.png", "No such file")])
 def test_an_unusable_logo_or_colour_is_a_configuration_error(env: Env, option: str, value: str, error: str) -> None:
     company = Company(env)

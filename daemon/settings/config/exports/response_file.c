@@ -321,7 +321,7 @@ static const char *unsupported_format_error(Text start)
 {
         static const char *const FORMATS[][2] = {
                 { "\xd0\xcf\x11\xe0",
-                  "it is an .xls spreadsheet, or has a password; save it as .xlsx or CSV without one" },
+                  "it is an .xls file or is password-protected; save it as .xlsx or CSV without a password" },
                 { "PK\x03\x04|\x1f\x8b|\x28\xb5\x2f\xfd|\xfd\x37zXZ|BZh9",
                   "it is an archive, or a spreadsheet other than .xlsx; unpack it, or save it as .xlsx or CSV" },
                 { "Obj\x01", "Avro container files are not supported; read the topic, or convert the file to JSON" },
@@ -346,7 +346,7 @@ static void encoding_sniff(Pass *p, Text start)
         p->unit_bytes = p->mark_bytes > 0 ? p->mark_bytes : memchr(start.data, 0, MIN_OF(start.len, 2U)) ? 2 : 1;
         p->f->has_unknown_encoding = p->layout != LAYOUT_ENCODED && p->unit_bytes == 1 && has_unknown_encoding(start);
         if (p->f->has_unknown_encoding)
-                response_file_warn(p->f, TEXT("cannot tell the encoding of the file; save it as UTF-8"));
+                response_file_warn(p->f, TEXT("cannot detect the file's encoding; save it as UTF-8"));
 }
 
 /* Decides between CSV, JSON and encoded records. CSV is the fallback, because a table may have a single column, or
@@ -437,7 +437,7 @@ static const char *buffered_bytes_decode_and_parse(Pass *p, bool is_last)
         memmove(p->held.data, text.data, text.len);
         p->held.len = text.len;
         if (!fault && p->layout != LAYOUT_ENCODED && text.len > RECORD_BYTES_MAX)
-                return "a record is longer than 64 MiB; in CSV, a quote may not be closed";
+                return "a record is longer than 64 MiB; a CSV file may be missing a closing quote";
         return fault;
 }
 

@@ -574,8 +574,8 @@ static void row_write(SurveyReader *r, Buffer *b)
         if (s->used > r->width)
                 row_fault_record(
                         r, arena_textf(s->arena,
-                                       "the row has more cells than the header in line %u; put cells that contain "
-                                       "the separator in quotes",
+                                       "the row has more cells than the header on line %u; put quotes around cells "
+                                       "that contain the separator",
                                        r->header_line)
                                    .data);
         else if (s->count < r->width && !s->has_line_end)
@@ -675,7 +675,7 @@ bool survey_csv_has_ambiguous_dates(const SurveyReader *r)
 
 Text survey_csv_warning(const SurveyReader *r)
 {
-        return r->faulty_rows > 1 ? arena_textf(r->arena, "%s (%zu faulty rows)", r->first_fault.data, r->faulty_rows)
+        return r->faulty_rows > 1 ? arena_textf(r->arena, "%s (%zu invalid rows)", r->first_fault.data, r->faulty_rows)
                                   : r->first_fault;
 }
 

@@ -45,7 +45,7 @@ static void calendar_read(Loader *l, Text file, Text content)
         else if (fault)
                 report_error(l->report, file, 0, "%s", fault);
         else if (leave.strangers > 0 && !l->people_are_incomplete)
-                report_warning(l->report, file, 0, "events that match no name or email address in people.csv: %zu",
+                report_warning(l->report, file, 0, "ignoring events that match no name or email address in people.csv (%zu found)",
                                leave.strangers);
 }
 
@@ -77,7 +77,7 @@ static AbsenceFeed feed_take(Loader *l, Setting *item)
                 url = arena_join(l->arena, TEXT("https"), text_from_offset(url, strlen("webcal")));
         const char *fault = url_fault(url, "https|http", true, l->scratch), *host = strstr(url.data, "://") + 3;
         if (fault)
-                setting_error(l, item, "absences: the address %s", fault);
+                setting_error(l, item, "absences: the URL %s", fault);
         Text name =
                 arena_textf(l->arena, "%.*s/%04x", (int)strcspn(host, "/?"), host, (unsigned)(text_hash(url) & 0xffff));
         item->text =
@@ -98,7 +98,7 @@ static void budget_read(Loader *l, Budget *ret)
         for (size_t i = 0; i < ret->above_count; i++)
                 if (!text_is_one_of(ret->above[i], ways))
                         setting_error(l, setting_get(quiet, "above_budget"),
-                                      "quiet.above_budget %s is not one of delegate, manager, list",
+                                      "quiet.above_budget %s is invalid; expected \"delegate\", \"manager\" or \"list\"",
                                       quoted(l, ret->above[i]));
 }
 

@@ -15,14 +15,14 @@ static void token_check(Loader *l, const Setting *group, const ApiToken *token, 
         const Setting *where = setting_get(group, "token");
         if (token->token.kind != SECRET_NONE && token->token.value.len < TOKEN_BYTES_MIN)
                 setting_error(l, where,
-                              "the token is shorter than %d characters and could be guessed; make one with: head -c 32 "
-                              "/dev/urandom | base64",
+                              "the token is shorter than %d characters and could be guessed; generate one with: head "
+                              "-c 32 /dev/urandom | base64",
                               TOKEN_BYTES_MIN);
         for (size_t i = 0; i < count; i++) {
                 if (token->name.data && text_equal(others[i].name, token->name))
-                        setting_error(l, group, "another token has this name");
+                        setting_error(l, group, "another token has the same name");
                 if (token->token.value.data && text_equal(others[i].token.value, token->token.value))
-                        setting_error(l, where, "token %s has the same secret; give each system its own",
+                        setting_error(l, where, "token %s has the same secret; give each system its own secret",
                                       quoted(l, others[i].name));
         }
 }
@@ -35,7 +35,7 @@ static void person_check(Loader *l, const Setting *group, Text id)
                 return;
         for (size_t i = 0; i < l->config->roster.person_count; i++)
                 suggestion_offer(&nearest, l->config->roster.persons[i].id);
-        setting_fault(l, person, person->text, "person %s is not in people.csv%s (the token is refused)", quoted(l, person->text),
+        setting_fault(l, person, person->text, "person %s is not in people.csv%s (the token is rejected)", quoted(l, person->text),
                       suggestion_text(&nearest, l->scratch));
 }
 
@@ -45,7 +45,7 @@ void load_api(Loader *l)
         if (!list)
                 return;
         if (!setting_child(l->tree->main, "web"))
-                setting_error(l, api, "the API needs the section web, whose port it uses");
+                setting_error(l, api, "the API requires the web section, because it uses the same port");
         ApiToken *tokens = arena_array(l->arena, ApiToken, setting_count(list) + 1);
         size_t count = 0;
         while ((group = setting_item(list, group))) {

@@ -54,7 +54,8 @@ static void color_read(Loader *l, const Setting *color, Brand *brand)
 {
         const Text text = color->text;
         if (text.len != 7 || text.data[0] != '#' || strspn(text.data + 1, "0123456789abcdefABCDEF") != 6) {
-                setting_error(l, color, "company.color %s is not a colour such as \"#0b5d4e\"", quoted(l, text));
+                setting_error(l, color, "company.color %s is not a valid colour; write it as \"#0b5d4e\"",
+                              quoted(l, text));
                 return;
         }
         const unsigned rgb = (unsigned)strtoul(text.data + 1, NULL, 16);

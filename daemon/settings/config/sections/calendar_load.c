@@ -49,8 +49,8 @@ static const char *calendar_remedy(const Loader *l, Text name)
         if (!text_scan(&name, "holidays/") || !text_ends(name, TEXT(".ics")))
                 return "";
         return arena_textf(l->scratch,
-                           "; save an iCalendar file of the days off under that name, or generate it with holidays/make %.*s "
-                           "(see its header)",
+                           ". Save an iCalendar file of the holidays under that name, or generate one with "
+                           "holidays/make %.*s (see the comment at the top of that script)",
                            (int)(name.len - strlen(".ics")), name.data)
                 .data;
 }
@@ -76,8 +76,8 @@ static void observances_warn(const Loader *l, Text name, const IcsEvents *events
         const int count = MAX_OF(weekday_holidays_count(events, year), weekday_holidays_count(events, year + 1));
         if (count > WEEKDAY_HOLIDAYS_MAX)
                 report_warning(l->report, name, 0,
-                               "%d holidays on weekdays in one year are unusually many; every event counts as time off, so "
-                               "remove observances and other regions' holidays, or use a calendar from holidays/", count);
+                               "%d weekday holidays in one year is unusually many. Every event counts as a day off, "
+                               "so remove observances and other regions' holidays, or use a calendar from holidays/", count);
 }
 
 static const char *holidays_read(Loader *l, DaysOff *file)
@@ -176,7 +176,7 @@ const char *loader_close(Loader *l, Hours *hours, const Zone *zone, Text holiday
         if (all->count == 0 || wall_since(hours_next_open(hours, zone, l->now), l->now).us <= 366 * SPAN_DAY.us)
                 return fault;
         hours->closure_count = 0;
-        return fault ? fault : "the holidays leave no working hour in a whole year";
+        return fault ? fault : "the holidays leave no working hours for a whole year";
 }
 
 /* ---- units ------------------------------------------------------------------------------------------------------ */
@@ -247,7 +247,7 @@ void load_units(Loader *l)
                 if (group->is_bad || !setting_text(group, "name").len)
                         continue;
                 if (config_unit(l->config, setting_text(group, "name"))->name.data)
-                        setting_error(l, group, "a unit of this name is defined already");
+                        setting_error(l, group, "a unit with this name is already defined");
                 units[l->config->unit_count++] = unit_read(l, group, company);
         }
         units[l->config->unit_count] = company;

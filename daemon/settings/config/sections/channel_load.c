@@ -23,7 +23,7 @@ static bool url_sample(Loader *l, const Setting *setting, Channel *channel, Text
         *url = body_url_render(channel->url_template, values, l->scratch);
         if (text_equal(url_origin(written), url_origin(*url)))
                 return true;
-        setting_error(l, setting, "url has a template tag in its host; tags are allowed only after the host");
+        setting_error(l, setting, "url has a template variable in its host name; variables are allowed only in the path and query");
         return false;
 }
 
@@ -52,14 +52,14 @@ void channel_login_read(Loader *l, Setting *group, Channel *channel)
         bool has_oauth = setting_child(group, "oauth") != NULL;
         if (has_oauth && (has_password || setting_child(group, "token") || (user && !channel->is_smtp)))
                 setting_error(l, setting_child(group, "oauth"),
-                              "oauth cannot be combined with password or token, and takes a user only for SMTP");
+                              "oauth cannot be combined with password or token, and can be combined with user only for SMTP");
         if (has_oauth && channel->tls != MAIL_TLS_REQUIRED)
                 setting_warning(l, setting_child(group, "tls"),
                                 "the OAuth token may be sent without encryption unless tls is \"required\"");
         if (user && !has_password && !has_oauth)
-                setting_error(l, user, "user needs a password");
+                setting_error(l, user, "user requires password");
         if (has_password && !user)
-                setting_error(l, setting_child(group, "password"), "password needs a user");
+                setting_error(l, setting_child(group, "password"), "password requires user");
         if (has_password && channel->tls != MAIL_TLS_REQUIRED)
                 setting_warning(l, setting_child(group, "tls"),
                                 "tls = \"" TEXT_F "\" may send the password without encryption",
@@ -74,7 +74,7 @@ void channel_token_read(Loader *l, Setting *group, Channel *channel)
         const Setting *token = setting_get(group, "token");
         if (token && secret_read(l, group, "token", &channel->token) &&
             (channel->token.value.len > TOKEN_BYTES_MAX || !text_is_word(channel->token.value, "-_.~+/=!")))
-                setting_error(l, token, "token has invalid characters, or more than %d", TOKEN_BYTES_MAX);
+                setting_error(l, token, "token contains invalid characters, or is longer than %d characters", TOKEN_BYTES_MAX);
         channel->is_bearer = channel->token.value.data != NULL;
 }
 
@@ -96,14 +96,14 @@ void channel_headers_read(Loader *l, const Setting *group, Channel *channel)
         Setting *headers = setting_child(group, "headers");
         Buffer b = buffer_in(l->arena);
         if (channel->is_bearer && channel->user.data)
-                setting_error(l, setting_child(group, "token"), "token and user exclude each other; remove one");
+                setting_error(l, setting_child(group, "token"), "token and user cannot be combined; remove one");
         for (Setting *s = headers ? headers->first : NULL; s; s = s->next) {
                 Secret secret = { 0 }; /* offline it gets a stand-in, so that the header's name is still checked */
                 if (s->is_bad || (!secret_read(l, headers, s->name.data, &secret) && !secret.value.data))
                         continue;
                 Text value = secret.kind == SECRET_NONE ? s->text : secret.value;
                 if (header_is_ours(s->name))
-                        setting_error(l, s, "header %s is set by closedloopd itself", quoted(l, s->name));
+                        setting_error(l, s, "header %s is set by closedloopd and cannot be overridden", quoted(l, s->name));
                 else if (text_is_in_any_case(s->name, "authorization") &&
                          (channel->user.data || channel->is_bearer || channel->oauth))
                         setting_error(l, s, "header %s conflicts with user, token or oauth; remove one",

@@ -19,7 +19,8 @@ static void message_kinds_read(Loader *l, const Setting *group, CustomerPlan *pl
                         plan->sends[m] = true;
                 else
                         setting_error(l, setting_get(group, "send"),
-                                      "customer_messages.send: %s is not received, tried, appointment or resolved",
+                                      "customer_messages.send: unknown message %s; expected \"received\", \"tried\", "
+                                      "\"appointment\" or \"resolved\"",
                                       quoted(l, names[i]));
         }
         plan->sends[MESSAGE_CUSTOMER_CANCELLED] = plan->sends[MESSAGE_CUSTOMER_APPOINTMENT];
@@ -63,7 +64,7 @@ static void channel_read(Loader *l, const Setting *name, CustomerPlan *plan)
         for (size_t i = 0; i < l->config->source_count; i++)
                 has_address |= l->config->sources[i].place_of[field] != NULL;
         if (!has_address)
-                setting_warning(l, name, "no source has the field %s, so customers get no messages",
+                setting_warning(l, name, "no source maps the field %s, so customers get no messages",
                                 field_known(field)->name);
         else if (field == FIELD_PHONE && !plan->calling_code.data)
                 setting_warning(l, name, "without customer_messages.calling_code, national phone numbers get no SMS");
@@ -84,8 +85,9 @@ static void urls_read(Loader *l, const Setting *group, CustomerPlan *plan)
         if (url && !fault && trusts_header_on_any_host &&
             !text_equal(url_origin(plan->url), url_origin(l->config->web.url)))
                 setting_warning(l, url,
-                                "if the proxy of this host replaces the Host header, as nginx does by default, anybody "
-                                "may be able to forge web.user_header; forward Host and set web.check_host = true");
+                                "if this host's proxy replaces the Host header, as nginx does by default, anybody "
+                                "may be able to forge web.user_header; forward the Host header and set "
+                                "web.check_host = true");
 
         plan->privacy_url = setting_text(group, "privacy_url");
         if (privacy && !text_starts(privacy->text, TEXT("https://")) && !text_starts(privacy->text, TEXT("http://")))
@@ -100,7 +102,7 @@ void load_customer_messages(Loader *l)
         if (!channel)
                 return;
         if (!setting_child(l->tree->main, "web"))
-                setting_error(l, group, "customer_messages needs the section web, for the customer's page");
+                setting_error(l, group, "customer_messages requires the web section for the customer's page");
 
         if (!l->config->brand.name.data)
                 setting_warning(l, group, "company.name is missing, so messages to customers do not name the company");
@@ -115,9 +117,10 @@ void load_customer_messages(Loader *l)
         plan->per_hour = setting_integer(group, "per_hour");
         plan->calling_code = setting_text(group, "calling_code");
         if (plan->calling_code.data && !calling_code_is_valid(plan->calling_code))
-                setting_error(l, setting_get(group, "calling_code"),
-                              "customer_messages.calling_code %s is not a country's calling code, such as \"+44\"",
-                              quoted(l, plan->calling_code));
+                setting_error(
+                        l, setting_get(group, "calling_code"),
+                        "customer_messages.calling_code %s is invalid; use a country calling code such as \"+44\"",
+                        quoted(l, plan->calling_code));
         message_kinds_read(l, group, plan);
         urls_read(l, group, plan);
         channel_read(l, channel, plan);

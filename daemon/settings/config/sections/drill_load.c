@@ -17,7 +17,7 @@ static void times_read(Loader *l, const Setting *group, DrillPlan *plan)
                 if (wall_parse(plan->times[i], &t, &has_zone) ||
                     !timestamp_said(plan->times[i], l->zone, l->now, true, &t))
                         setting_error(l, setting_get(group, "at"),
-                                      "drill.at %s is not a time of the day or week, such as \"Mon 09:00\"",
+                                      "drill.at %s is invalid; use a time such as \"09:00\" or \"Mon 09:00\"",
                                       quoted(l, plan->times[i]));
         }
 }
@@ -40,5 +40,5 @@ void load_drill(Loader *l)
         plan->within = setting_span(group, "within");
         times_read(l, group, plan);
         if (plan->time_count > 0 && !setting_get(l->tree->main, "operators"))
-                setting_warning(l, group, "without operators nobody gets a message when a drill fails");
+                setting_warning(l, group, "no operators are set, so nobody is notified when a synthetic check fails");
 }

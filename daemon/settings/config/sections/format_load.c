@@ -146,8 +146,8 @@ void load_field_default(Loader *l, const Setting *field, FieldType type, FieldPl
         if (place->field == FIELD_ID || place->field == FIELD_SUBMITTED || place->field == FIELD_CUSTOMER)
                 setting_error(l, value, "field %s cannot have a default", quoted(l, field->name));
         else if (!default_write(value, type, place, &w))
-                setting_error(l, value, "field %s: the default must be a %s%s", quoted(l, field->name),
-                              field_type_text(type), place->has_scale ? " on its scale" : "");
+                setting_error(l, value, "field %s: the default must be of type %s%s", quoted(l, field->name),
+                              field_type_text(type), place->has_scale ? " and within its scale" : "");
         else
                 must(json_read_in(l->arena, buffer_text(&json), &place->fallback) == JSON_FAULT_NONE);
 }

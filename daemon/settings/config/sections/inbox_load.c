@@ -41,12 +41,12 @@ static void server_read(Loader *l, const Setting *imap, InboxAccess *inbox)
         inbox->folder = folder_parse(l->arena, text_starts(path, TEXT("/")) ? text_from_offset(path, 1) : path);
         if (!inbox->folder.data)
                 setting_error(l, imap,
-                              "inbox.imap names a folder with a non-ASCII character or an invalid %% escape; write "
-                              "%%20 for a space, and other letters as the server does: Entw&APw-rfe");
+                              "the folder in inbox.imap has a non-ASCII character or an invalid %% escape; write "
+                              "%%20 for a space, and encode other characters as the server does, as in Entw&APw-rfe");
         if (text_starts(imap->text, TEXT("imap://")) && text_ends(inbox->imap, TEXT(":993")))
-                setting_warning(l, imap, "port 993 uses implicit TLS; write imaps:// with it");
+                setting_warning(l, imap, "port 993 requires imaps://");
         if (text_starts(imap->text, TEXT("imaps://")) && text_ends(inbox->imap, TEXT(":143")))
-                setting_warning(l, imap, "port 143 uses STARTTLS; use imap:// with it");
+                setting_warning(l, imap, "port 143 requires imap://, which uses STARTTLS");
 }
 
 /* ".../users/MAILBOX", optionally followed by "/mailFolders/FOLDER". */
@@ -54,7 +54,7 @@ static void graph_read(Loader *l, const Setting *group, const Setting *graph, In
 {
         static const char folders[] = "/mailFolders/";
         if (setting_child(group, "imap"))
-                setting_error(l, graph, "inbox.graph and inbox.imap exclude each other; remove one");
+                setting_error(l, graph, "inbox.graph and inbox.imap cannot be combined; remove one");
         if (!setting_child(group, "oauth"))
                 setting_error(l, graph, "inbox.graph requires inbox.oauth, the name of an OAuth client");
         const char *fault = url_fault(graph->text, inbox->allows_plain_http ? "https|http" : "https", true, l->scratch);
@@ -96,13 +96,13 @@ static void address_read(Loader *l, const Setting *group, InboxAccess *inbox)
                               quoted(l, where->text));
         else if (memchr(where->text.data, '+', where->text.len))
                 setting_error(l, where,
-                              "inbox.%s %s already has a \"+\"; reply addresses use it to identify the case: "
-                              "name+...@example.com",
+                              "inbox.%s %s must not contain \"+\", because reply addresses use it to identify the "
+                              "case (name+...@example.com)",
                               written ? "address" : "user", quoted(l, where->text));
         else if (strcspn(where->text.data, "@") > MAILBOX_BYTES_MAX)
                 setting_warning(l, where,
-                                "inbox.%s has more than %d characters before the \"@\"; mail servers may refuse the "
-                                "longer reply addresses",
+                                "inbox.%s has more than %d characters before the \"@\"; mail servers may reject the "
+                                "reply addresses, which are longer still",
                                 written ? "address" : "user", MAILBOX_BYTES_MAX);
         inbox->address = where->text;
 }
@@ -129,12 +129,12 @@ void load_inbox(Loader *l)
         if (inbox->oauth && setting_child(group, "password"))
                 setting_warning(l, group, "inbox.password is ignored because inbox.oauth is set");
         if (imap && !setting_child(group, "user"))
-                setting_error(l, group, "inbox.user is missing: the user name at the mail server");
+                setting_error(l, group, "inbox.user is missing; set it to the username for the mail server");
         if (imap && !setting_child(group, "password") && !setting_child(group, "oauth"))
-                setting_error(l, group, "inbox.password is missing: the user's password on the mail server");
+                setting_error(l, group, "inbox.password is missing; set it to the password for the mail server");
         if (!setting_child(group, "graph") && !setting_child(group, "imap") && !setting_child(group, "address"))
                 setting_error(l, group,
-                              "inbox needs imap for a mailbox, or address if the mail server pipes replies to "
+                              "inbox requires imap for a mailbox, or address if the mail server pipes replies to "
                               "closedloopctl mail");
         address_read(l, group, inbox);
         (void)secret_read(l, group, "password", &inbox->password);

@@ -20,7 +20,8 @@ static Text url_read(Loader *l, const Setting *group)
         const bool is_http = text_starts(url, TEXT("http://")) || text_starts(url, TEXT("https://"));
         if (url.data && (!is_http || text_has_control(url) || strpbrk(url.data, "@?#, ")))
                 setting_error(l, setting_get(group, "url"),
-                              "kafka.schema_registry.url must be one http or https URL, without a login or a query");
+                              "kafka.schema_registry.url must be a single http or https URL without credentials or a "
+                              "query string");
         return url;
 }
 
@@ -47,7 +48,8 @@ static const RegistryConfig *registry_read(Loader *l, const Setting *group)
         if (ids.data)
                 registry->prefix_ids = text_is(ids, "global") ? SCHEMA_ID_GLOBAL : SCHEMA_ID_CONTENT;
         if (ids.data && registry->url.data && !apicurio_url(registry->url, l->scratch).data)
-                setting_error(l, group, "kafka.schema_registry.apicurio_ids needs a url with /apis/ccompat/ in it");
+                setting_error(l, group,
+                              "kafka.schema_registry.apicurio_ids requires a url that contains /apis/ccompat/");
         registry->user = setting_text(group, "user");
         (void)secret_read(l, group, "password", &registry->password);
         registry->oauth = loader_oauth(l, group);
@@ -58,7 +60,7 @@ static const RegistryConfig *registry_read(Loader *l, const Setting *group)
         registry->headers = headers_read(l, group);
         if (!setting_child(group, "user") != !setting_child(group, "password") ||
             (registry->user.data && registry->oauth))
-                setting_error(l, group, "kafka.schema_registry logs in either with user and password or with oauth");
+                setting_error(l, group, "kafka.schema_registry requires either both user and password, or oauth");
         return registry;
 }
 
@@ -68,7 +70,7 @@ void load_kafka_access(Loader *l, const Setting *kafka)
         const Setting *registry = setting_get(kafka, "schema_registry");
         config->oauth = loader_oauth(l, kafka);
         if (config->oauth && setting_child(kafka, "password"))
-                setting_error(l, kafka, "kafka.oauth and kafka.password exclude each other");
+                setting_error(l, kafka, "kafka.oauth and kafka.password cannot be combined; remove one");
         config->oauth_extensions = setting_texts(l->arena, kafka, "oauth_extensions", &config->oauth_extension_count);
         for (size_t i = 0; i < config->oauth_extension_count; i++)
                 if (!pair_is_valid(config->oauth_extensions[i], '=', ""))

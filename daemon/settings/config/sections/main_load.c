@@ -21,15 +21,15 @@ typedef struct RefusedProperty {
 } RefusedProperty;
 
 static const char EAGER_REASON[] =
-        "the assignor is always an eager one: with a cooperative one, an instance that stalls "
-        "during a rebalance goes on reading partitions that another has by then";
+        "the daemon requires an eager assignor, because with a cooperative one a stalled instance could keep reading "
+        "reassigned partitions";
 
 /* What the daemon promises rests on these. */
 static const RefusedProperty REFUSED_PROPERTIES[] = {
-        { "bootstrap.servers", "say kafka.brokers" },
-        { "metadata.broker.list", "say kafka.brokers" },
-        { "group.id", "say kafka.group" },
-        { "group.instance.id", "set kafka.static_member = true; the name is taken from store.instance" },
+        { "bootstrap.servers", "use kafka.brokers instead" },
+        { "metadata.broker.list", "use kafka.brokers instead" },
+        { "group.id", "use kafka.group instead" },
+        { "group.instance.id", "use kafka.static_member = true, which takes the name from store.instance" },
         { "group.protocol", EAGER_REASON },
         { "partition.assignment.strategy", EAGER_REASON },
         { "enable.auto.commit", "offsets are kept in the database, in the same transaction as the cases" },
@@ -37,22 +37,22 @@ static const RefusedProperty REFUSED_PROPERTIES[] = {
         { "auto.commit.interval.ms", "offsets are kept in the database, in the same transaction as the cases" },
         { "enable.auto.offset.store", "offsets are kept in the database, in the same transaction as the cases" },
         { "offset.store.method", "offsets are kept in the database, in the same transaction as the cases" },
-        { "auto.offset.reset", "use source.start; an offset out of range is reported, never reset" },
-        { "enable.partition.eof", "the daemon sets it itself" },
-        { "allow.auto.create.topics", "a misspelt topic would be created and stay empty" },
-        { "check.crcs", "damaged records must not be read" },
+        { "auto.offset.reset", "use source.start instead (an offset that is out of range is reported, never reset)" },
+        { "enable.partition.eof", "the daemon sets this property itself" },
+        { "allow.auto.create.topics", "a misspelt topic would be created and remain empty" },
+        { "check.crcs", "corrupt records must be detected" },
         { "enable.idempotence", "published records must not be duplicated" },
         { "acks", "published records must be acknowledged by all replicas" },
         { "request.required.acks", "published records must be acknowledged by all replicas" },
-        { "transactional.id", "the daemon does not use Kafka's transactions" },
-        { "statistics.interval.ms", "new partitions are learnt from the statistics" },
+        { "transactional.id", "the daemon does not use Kafka transactions" },
+        { "statistics.interval.ms", "the daemon needs these statistics to discover new partitions" },
         { "log.queue", "the daemon reads the client's log itself" },
-        { "plugin.library.paths", "no foreign code is loaded into the daemon" },
-        { "sasl.password", "use kafka.password; secrets are not allowed in this file" },
+        { "plugin.library.paths", "the daemon does not load plugins" },
+        { "sasl.password", "use kafka.password, because secrets are not allowed in this file" },
         { "sasl.oauthbearer.client.secret", "secrets are not allowed in this file" },
-        { "ssl.key.pem", "secrets are not allowed in this file; use ssl.key.location" },
-        { "ssl.key.password", "secrets are not allowed in this file; use a key that only the daemon can read" },
-        { "ssl.keystore.password", "secrets are not allowed in this file; use ssl.key.location" },
+        { "ssl.key.pem", "use ssl.key.location, because secrets are not allowed in this file" },
+        { "ssl.key.password", "secrets are not allowed in this file, so use a key file that only the daemon can read" },
+        { "ssl.keystore.password", "use ssl.key.location, because secrets are not allowed in this file" },
 };
 
 static void properties_check(Loader *l, const Setting *kafka)
@@ -92,7 +92,7 @@ static Text topic_read(Loader *l, const Setting *kafka, const char *name)
 {
         const Setting *topic = setting_get(kafka, name);
         if (topic && !topic_is_good(topic->text))
-                setting_error(l, topic, "kafka.%s %s is not a valid topic; at most 249 of a-z A-Z 0-9 . _ -", name,
+                setting_error(l, topic, "kafka.%s %s is not a valid topic name; use at most 249 letters, digits, dots, underscores and hyphens", name,
                               quoted(l, topic->text));
         return setting_text(kafka, name);
 }
@@ -107,7 +107,7 @@ static void acts_read(Loader *l, const Setting *kafka)
         for (size_t i = 0; i < COUNT_OF(WRITTEN); i++)
                 if (text_equal(topic, setting_text(kafka, WRITTEN[i]))) {
                         setting_warning(l, setting_get(kafka, "acts"),
-                                        "kafka.acts %s is kafka.%s, so no actions are read; use separate topics",
+                                        "kafka.acts %s is the same topic as kafka.%s, so no actions are read; use separate topics",
                                         quoted(l, topic), WRITTEN[i]);
                         return;
                 }
@@ -141,7 +141,7 @@ static void kafka_read(Loader *l)
         KafkaConfig *config = &l->config->kafka;
         config->brokers = setting_text(kafka, "brokers");
         if (brokers && !brokers_are_good(brokers->text))
-                setting_error(l, brokers, "kafka.brokers %s must be host:port, several separated by commas",
+                setting_error(l, brokers, "kafka.brokers %s must be a comma-separated list of host:port",
                               quoted(l, brokers->text));
         config->group = setting_text(kafka, "group");
         config->properties = setting_texts(l->arena, kafka, "properties", &config->property_count);
@@ -190,7 +190,7 @@ static Text instance_read(Loader *l, const Setting *store)
         Text name = arena_text(l->arena, said ? said->text : text_from(host.nodename));
         if (name.len == 0 || name.len > INSTANCE_BYTES_MAX || !text_is_word(name, "._-"))
                 setting_error(l, said ? said : store,
-                              "store.instance %s is not a valid name; at most %d of a-z A-Z 0-9 . _ -", quoted(l, name),
+                              "store.instance %s is not a valid name; use at most %d letters, digits, dots, underscores and hyphens", quoted(l, name),
                               INSTANCE_BYTES_MAX);
         return name;
 }
@@ -202,7 +202,7 @@ static void postgresql_read(Loader *l, const Setting *store, const Setting *conn
         access->conninfo = arena_text(l->arena, conninfo->text);
         if (conninfo_has_password(access->conninfo.data))
                 setting_error(l, conninfo,
-                              "store.postgresql holds a password; secrets are not allowed in this file. Set "
+                              "store.postgresql contains a password, but secrets are not allowed in this file; use "
                               "store.password = { credential = \"db\"; }");
         (void)secret_read(l, store, "password", &access->password);
         access->instance = instance_read(l, store);
@@ -219,7 +219,7 @@ static void member_read(Loader *l)
         l->config->kafka.member = l->config->postgresql.instance;
         if (!l->config->postgresql.conninfo.data)
                 setting_error(l, setting_get(kafka, "static_member"),
-                              "kafka.static_member needs store.postgresql: with SQLite no consumer group is joined");
+                              "kafka.static_member requires store.postgresql, because the daemon joins no consumer group with SQLite");
 }
 
 static void store_read(Loader *l)
@@ -232,7 +232,7 @@ static void store_read(Loader *l)
         /* Only where that file exists: each further host would start a database of its own, and alert again. */
         if (postgresql && sqlite && !sqlite->is_default &&
             (access(loader_path(l, sqlite->text).data, F_OK) == 0 || errno == EACCES)) {
-                setting_warning(l, postgresql, "store.postgresql is ignored, because store.sqlite is set too");
+                setting_warning(l, postgresql, "store.postgresql is ignored because store.sqlite is also set");
                 setting_child(store, "postgresql")->is_bad = true; /* -T does not print it */
                 postgresql = NULL;
         }
@@ -244,7 +244,7 @@ static void store_read(Loader *l)
         postgresql_read(l, store, postgresql);
         if (sqlite && !sqlite->is_default)
                 setting_error(l, postgresql,
-                              "store.postgresql and store.sqlite are alternatives; set only one of them");
+                              "store.postgresql and store.sqlite cannot be combined; remove one");
         else if (sqlite)
                 setting_child(store, "sqlite")->is_bad = true; /* -T does not print it */
 }
@@ -262,7 +262,7 @@ static void backup_read(Loader *l)
                 .every = setting_span(backup, "every"),
         };
         if (l->config->postgresql.conninfo.data && (directory || l->config->backup.every.us > 0))
-                setting_warning(l, backup, "backup does nothing with store.postgresql; use pg_dump or WAL archiving");
+                setting_warning(l, backup, "backup has no effect with store.postgresql; use pg_dump or WAL archiving");
 }
 
 /* ---- the rest --------------------------------------------------------------------------------------------------- */
@@ -280,7 +280,7 @@ static void trusted_proxy_read(Loader *l, const Setting *group, const char *wher
 {
         const Setting *proxy = setting_get(group, "proxy");
         if (proxy && !network_read(proxy->text, ret))
-                setting_error(l, proxy, "%s.proxy %s is neither an address nor a network, such as 172.18.0.0/16", where,
+                setting_error(l, proxy, "%s.proxy %s must be an IP address or a network, such as 172.18.0.0/16", where,
                               quoted(l, proxy->text));
 }
 
@@ -292,8 +292,8 @@ static void link_key_read(Loader *l, const Setting *web, const char *name, Secre
         };
         if (secret_read(l, web, name, ret) && ret->kind != SECRET_NONE && ret->value.len < KEY_BYTES_MIN)
                 setting_error(l, setting_get(web, name),
-                              "web.%s is shorter than %d characters and could be guessed; make one with: head -c 32 "
-                              "/dev/urandom | base64",
+                              "web.%s is shorter than %d characters and could be guessed; generate one with: head -c "
+                              "32 /dev/urandom | base64",
                               name, KEY_BYTES_MIN);
 }
 
@@ -306,8 +306,8 @@ const char *page_fault(Loader *l, Text url)
         if (fault)
                 return fault;
         if (!text_is_word(url, "-._~/:[]%"))
-                return "has a character at which some chat apps end a link; use letters, digits and - . _ ~ / : %";
-        return url.len > PAGE_URL_BYTES_MAX ? "is longer than 100 bytes; links begin with it" : NULL;
+                return "contains a character that breaks links in some chat apps; use only letters, digits and - . _ ~ / : %";
+        return url.len > PAGE_URL_BYTES_MAX ? "is too long to use in links (limit: 100 bytes)" : NULL;
 }
 
 /* Whoever reaches the port could say to be anybody. */
@@ -316,7 +316,7 @@ static void user_header_read(Loader *l, const Setting *web)
         const Setting *header = setting_get(web, "user_header");
         l->config->web.requires_login = setting_flag(web, "require_login");
         if (!header && l->config->web.requires_login)
-                setting_error(l, setting_get(web, "require_login"), "web.require_login needs web.user_header");
+                setting_error(l, setting_get(web, "require_login"), "web.require_login requires web.user_header");
         if (!header)
                 return;
         if (header->text.len == 0 || !text_is_word(header->text, "-"))
@@ -368,7 +368,7 @@ static void certificate_read(Loader *l, const Setting *web)
                 setting_error(l, chain, "web.certificate %s cannot be used with this key: %s", quoted(l, chain->text),
                               fault);
         else if (file_is_public(loader_path(l, key->text).data))
-                setting_warning(l, key, "web.private_key %s can be read by everybody on this machine",
+                setting_warning(l, key, "web.private_key %s is readable by all users on this machine; restrict its permissions",
                                 quoted(l, key->text));
         l->config->web.certificate = found;
 }
@@ -432,7 +432,7 @@ static void causes_read(Loader *l)
         for (size_t i = 0; i < l->config->cause_count; i++)
                 for (size_t j = 0; j < i; j++)
                         if (text_equal(causes[i], causes[j]))
-                                setting_error(l, setting_child(outcomes, "causes"), "outcomes.causes names %s twice",
+                                setting_error(l, setting_child(outcomes, "causes"), "outcomes.causes lists %s twice",
                                               quoted(l, causes[i]));
 }
 

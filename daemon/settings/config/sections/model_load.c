@@ -12,7 +12,8 @@ static bool name_check(Loader *l, const Setting *group, Text name)
         const FieldTable *fields = &l->config->fields;
         FieldId field = 0;
         if (!expr_is_field_name(name))
-                setting_error(l, group, "a model's name is a letter followed by letters, digits and _");
+                setting_error(l, group,
+                              "a model name must begin with a letter and contain only letters, digits and underscores");
         else if (field_find(fields, name, &field) || field_model_find(fields, name) || text_is(name, THREAT_FIELD))
                 setting_error(l, group, "a field or another model has the same name");
         else
@@ -26,7 +27,7 @@ static bool field_read(Loader *l, const Setting *group, FieldId *ret)
         if (field_find(&l->config->fields, name, ret) && l->config->fields.fields[*ret].type == FIELD_TYPE_TEXT)
                 return true;
         if (!l->is_incomplete[SECTION_SOURCE])
-                setting_error(l, group, "field %s is not a text field of any source", quoted(l, name));
+                setting_error(l, group, "field %s is not a text field in any source", quoted(l, name));
         return false;
 }
 

@@ -15,7 +15,8 @@ bool loader_check_url(Loader *l, const Setting *where, const char *key, Text url
         const char *fault = url_fault(url, allows_plain_http ? "https|http" : "https", true, l->scratch);
         bool needs_plain = !allows_plain_http && text_starts(url, TEXT("http://"));
         if (fault)
-                setting_error(l, where, "%s %s%s", key, fault, needs_plain ? "; plain_http = true allows http" : "");
+                setting_error(l, where, "%s %s%s", key, fault,
+                              needs_plain ? "; to allow http://, set plain_http = true" : "");
         return !fault;
 }
 
@@ -93,7 +94,7 @@ static void proxy_group_read(Loader *l, const Setting *group, Proxy *proxy)
                           .carries_mail = setting_flag(group, "mail") };
         (void)secret_read(l, group, "password", &proxy->password);
         if (!setting_child(group, "user") != !setting_child(group, "password"))
-                setting_error(l, group, "a proxy login needs both user and password");
+                setting_error(l, group, "a proxy login requires both user and password");
         proxy->no_proxy = setting_texts(l->arena, group, "no_proxy", &proxy->no_proxy_count);
         for (size_t i = 0; i < proxy->no_proxy_count; i++) {
                 Network network;
@@ -101,8 +102,8 @@ static void proxy_group_read(Loader *l, const Setting *group, Proxy *proxy)
                 if (!text_is(pattern, "*") && !network_read(pattern, &network) &&
                     !text_is_word(pattern_domain(pattern), ".-_"))
                         setting_error(l, setting_child(group, "no_proxy"),
-                                      "no_proxy entry %s is not a domain, an address or a network; write one per "
-                                      "entry, without scheme or port",
+                                      "no_proxy entry %s is not a domain, address or network; give one per entry, "
+                                      "without a scheme or port",
                                       quoted(l, pattern));
         }
 }
@@ -157,7 +158,7 @@ static void required_keys_check(Loader *l, const Setting *group, OAuthGrant gran
         };
         for (const char *const *key = REQUIRED[grant]; *key; key++)
                 if (!setting_child(group, *key))
-                        setting_error(l, group, "key \"%s\" is missing; grant \"%s\" needs it", *key, GRANTS[grant]);
+                        setting_error(l, group, "key \"%s\" is missing; grant \"%s\" requires it", *key, GRANTS[grant]);
 }
 
 static Text key_file_member(const Loader *l, const JsonValue *root, const char *name, Text fallback)

@@ -2,8 +2,7 @@
 #include "config/loader.h"
 
 #define TELL_FORMS                                                                                                   \
-        "owner, manager, director, delegate, inform, group:ID, person:ID, field:NAME, channel:NAME, or the id of a " \
-        "person or a group"
+        "owner, manager, director, delegate, inform, group:ID, person:ID, field:NAME, channel:NAME, or the ID of a person or group"
 
 static bool rung_recipients(Loader *l, const Setting *group, Rung *rung)
 {
@@ -16,7 +15,7 @@ static bool rung_recipients(Loader *l, const Setting *group, Rung *rung)
                 if (!recipient_parse(texts[i], &tell[i]) || tell[i].kind == RECIPIENT_CATCH_ALL)
                         setting_error(l, setting, "tell %s is not allowed; expected " TELL_FORMS, quoted(l, texts[i]));
         if (rung->tell_count == 0 && setting)
-                setting_error(l, setting, "tell names nobody");
+                setting_error(l, setting, "tell is empty; name at least one recipient");
         return l->report->errors == errors_before;
 }
 
@@ -25,7 +24,7 @@ static void reassign_check(const Loader *l, const Setting *setting, const Rung *
         const RecipientKind kind = rung->tell[0].kind;
         if (rung->tell_count != 1 || kind == RECIPIENT_OWNER || kind == RECIPIENT_INFORM || kind == RECIPIENT_CHANNEL)
                 setting_error(l, setting,
-                              "reassign needs exactly one new owner in tell, such as \"manager\" or \"group:ID\"; "
+                              "reassign requires exactly one new owner in tell, such as \"manager\" or \"group:ID\"; "
                               "notify others in a separate step");
         if (rung->repeats || rung->message == MESSAGE_ALERT)
                 setting_error(l, setting,
@@ -45,7 +44,7 @@ static bool rung_read(Loader *l, const Setting *group, Rung *ret)
         const Setting *repeat = setting_child(group, "repeat");
         if (rung.repeats && rung.repeat.kind != DELAY_WORKING_DAYS && rung.repeat.span.us < SPAN_HOUR.us)
                 setting_warning(l, repeat,
-                                "each of its readers gets this message again every %s until the customer is reached",
+                                "this step notifies its recipients every %s until the customer is reached; consider a longer interval",
                                 delay_text(l->arena, rung.repeat).data);
         bool is_good = rung_recipients(l, group, &rung) && !(repeat && repeat->is_bad);
         is_good &= message_parse(setting_text(group, "message"), &rung.message);
@@ -70,8 +69,8 @@ static void ladder_check(const Loader *l, const Setting *ladder, const Policy *p
                 setting_error(l, ladder, "no escalation step sends the alert to the owner");
         if (!repeats)
                 setting_error(l, ladder,
-                              "escalation would stop with the case still open; one step that notifies people must have "
-                              "repeat, such as \"1 working day\"");
+                              "escalation would stop while the case is still open; add repeat, such as \"1 working "
+                              "day\", to a step that notifies people");
 }
 
 /* The least that it can be: working hours run no faster than the clock, and a working day may begin in a moment. */
@@ -120,14 +119,14 @@ static void window_check(const Loader *l, const Setting *ladder, const Policy *p
                         continue;
                 if (i < end && fills_window(policy, rung->after))
                         setting_warning(l, group,
-                                        "this %sstep should come before the deadline, but is due after %s, and the "
+                                        "this %sstep should come before the deadline, but it is due after %s and the "
                                         "window is %s; %s",
                                         ladder->is_default ? "default " : "", after, window,
                                         ladder->is_default ? "add a ladder with shorter times" : "use a shorter time");
                 else if (rung->message == MESSAGE_ALERT && fills_window(policy, rung->after))
                         setting_warning(l, group,
-                                        "this alert comes %s after the response, when the window (%s) has ended; use "
-                                        "a shorter time",
+                                        "this alert is due %s after the response, when the window (%s) has already "
+                                        "ended; use a shorter time",
                                         after, window);
                 else if (i < end && rung_is_held(rung) && fills_window(policy, policy->least_notice))
                         setting_warning(l, group,
@@ -136,8 +135,8 @@ static void window_check(const Loader *l, const Setting *ladder, const Policy *p
                                         window);
                 else if (rung->message == MESSAGE_WINDOW_MISSED && may_end_before_window(policy, rung->after))
                         setting_warning(l, group,
-                                        "this step reports a missed window %s after the response, but the window is "
-                                        "%s; write after = \"window\"",
+                                        "this step reports a missed deadline %s after the response, but the window "
+                                        "is %s; use after = \"window\"",
                                         after, window);
         }
 }
@@ -176,7 +175,7 @@ static void reached_by_read(Loader *l, const Setting *group, Policy *policy)
                                       "\"customer-replied\"",
                                       quoted(l, policy->reached_by[i]));
         if (setting && policy->reached_by_count == 0)
-                setting_error(l, setting, "reached_by is empty; nothing would ever count as reached");
+                setting_error(l, setting, "reached_by is empty, so no result would count as a contact");
 }
 
 bool policy_read(Loader *l, Setting *group, Policy *ret)

@@ -15,7 +15,7 @@ static void limit_read(Loader *l, const Setting *limit, Quiet *quiet)
                 quiet->at_most = (int)count;
         else
                 setting_error(l, limit,
-                              "quiet.at_most %s is not like \"6 an hour\" or \"20 a day\", with a number in 1..%d",
+                              "quiet.at_most %s is invalid; write it as \"6 an hour\" or \"20 a day\", with a number from 1 to %d",
                               quoted(l, limit->text), MESSAGES_MAX);
 }
 
@@ -27,7 +27,7 @@ static void wait_check(Loader *l, const Setting *setting, Span wait)
                 const Span window = delay_nominal(p->window);
                 if (window.us > 0 && wait.us >= window.us)
                         setting_warning(l, setting,
-                                        "quiet." TEXT_F " can keep an alert waiting for the whole window of policy %s",
+                                        "quiet." TEXT_F " can delay an alert for the whole window of policy %s",
                                         TEXT_ARG(setting->name), quoted(l, p->name));
         }
 }

@@ -9,7 +9,7 @@ static void value_read(Loader *l, const Setting *value)
         if (!field_find(&config->fields, value->text, &field) ||
             config->fields.fields[field].type != FIELD_TYPE_NUMBER) {
                 if (!text_is(value->text, "value"))
-                        setting_error(l, value, "reports.value: no source has a number called %s",
+                        setting_error(l, value, "reports.value: no source has a number field named %s",
                                       quoted(l, value->text));
                 return;
         }
@@ -22,8 +22,8 @@ static void value_read(Loader *l, const Setting *value)
                         config->reports.currency = unit;
                 } else if (unit.data && !text_equal(unit, config->reports.currency)) {
                         setting_warning(l, value,
-                                        "reports.value: source %s gives %s in %s, but source %s in %s; reports add the "
-                                        "amounts without converting them. Send all in one currency",
+                                        "reports.value: source %s gives %s in %s, but source %s gives it in %s. "
+                                        "Reports add up amounts without converting them, so use one currency",
                                         quoted(l, first->name), quoted(l, value->text),
                                         quoted(l, config->reports.currency), quoted(l, s->name), quoted(l, unit));
                 }
@@ -40,8 +40,8 @@ static void churn_sources_check(Loader *l, const Setting *left)
                         mapped |= UINT64_C(1) << s->places[i].field;
                 if (s->is_of_churn && (!s->place_of[FIELD_CUSTOMER] || !(mapped & needed)))
                         setting_error(l, left,
-                                      "source %s has no score, such as nps; a source of churn records needs customer "
-                                      "and a field that rule %s reads",
+                                      "source %s has no score, such as nps; a source of churn records must map "
+                                      "customer and a field that rule %s reads",
                                       quoted(l, s->name), quoted(l, left->text));
         }
 }
@@ -59,13 +59,13 @@ static void pilot_read(Loader *l, const Setting *pilot, const Setting *reports)
                 if (text_equal(config->rules.rules[i].name, left->text))
                         config->pilot.left = &config->rules.rules[i];
         if (left && !config->pilot.left)
-                setting_error(l, left, "pilot.left: there is no rule %s", quoted(l, left->text));
+                setting_error(l, left, "pilot.left: unknown rule %s", quoted(l, left->text));
         if (config->pilot.left && config->pilot.left->when)
                 churn_sources_check(l, left);
         if (pilot && setting_span(reports, "second_score").us < 7 * SPAN_DAY.us)
                 setting_error(
                         l, pilot,
-                        "pilot: set reports.second_score, the time for which customers are tracked, to 7 days or more");
+                        "pilot requires reports.second_score, the time for which customers are tracked, to be at least 7 days");
 }
 
 static void confirm_read(Loader *l, const Setting *confirm)
@@ -78,13 +78,13 @@ static void confirm_read(Loader *l, const Setting *confirm)
         const Source *source = config_source(config, name->text);
         if (!config->kafka.events.data)
                 setting_error(l, confirm,
-                              "reports.confirm needs kafka.events, where the survey tool reads which customers to ask");
+                              "reports.confirm requires kafka.events, the topic from which the survey tool reads which customers to ask");
         if (!source && !l->is_incomplete[SECTION_SOURCE])
                 setting_error(l, name, "reports.confirm: unknown source %s%s", quoted(l, name->text),
                               loader_nearest(l, SECTION_SOURCE, name->text));
         if (source && (!source->place_of[FIELD_CUSTOMER] || !field_find(&config->fields, TEXT("reached"), &reached) ||
                        !source->place_of[reached] || config->fields.fields[reached].type != FIELD_TYPE_FLAG))
-                setting_error(l, name, "reports.confirm: source %s needs the fields customer and reached, a flag",
+                setting_error(l, name, "reports.confirm: source %s must map customer and the flag reached",
                               quoted(l, name->text));
         config->reports.confirm.source = source;
         config->reports.confirm.reached = reached;

@@ -18,7 +18,7 @@ static bool route_field(Loader *l, const Setting *where, Text name, bool allows_
         }
         FieldType type = fields->fields[*ret].type;
         if (type != FIELD_TYPE_TEXT && (type != FIELD_TYPE_LIST || !allows_list)) {
-                setting_error(l, where, TEXT_F ": field %s is a %s; ids of people need a text field%s",
+                setting_error(l, where, TEXT_F ": field %s is a %s field, but people's IDs require a text field%s",
                               TEXT_ARG(where->name), quoted(l, name), field_type_text(type),
                               allows_list ? " or a list" : "");
                 return false;
@@ -33,7 +33,7 @@ static const char *as_list(const Loader *l, Text names)
         Text name;
         for (Text rest = names; text_split(&rest, ',', &name);)
                 buffer_putf(&b, "%s%s", b.len > 0 ? ", " : "", quoted(l, text_trim(name)));
-        return arena_textf(l->scratch, "; put several in a list: [ " TEXT_F " ]", TEXT_ARG(buffer_text(&b))).data;
+        return arena_textf(l->scratch, "; to name several, use a list: [ " TEXT_F " ]", TEXT_ARG(buffer_text(&b))).data;
 }
 
 /* A misspelt "manager" looks like the id of a person. */
@@ -60,7 +60,7 @@ static void recipient_report(Loader *l, const Setting *where, const Recipient *r
         parties_offer(l, &nearest, recipient->kind == RECIPIENT_GROUP);
         const Text message = arena_textf(
                 l->scratch, TEXT_F ": %s is %s%s", TEXT_ARG(where->name), quoted(l, name),
-                recipient->kind == RECIPIENT_GROUP ? "no group in groups.csv" : "not in people.csv or groups.csv",
+                recipient->kind == RECIPIENT_GROUP ? "not in groups.csv" : "not in people.csv or groups.csv",
                 is_slip && rest.data ? as_list(l, name) : suggestion_text(&nearest, l->scratch));
         if (is_slip)
                 setting_error(l, where, "%s", message.data);
@@ -109,8 +109,8 @@ static void route_owner(Loader *l, const Setting *group, Route *route)
                 route->owner_kind = ROUTE_OWNER_TERRITORY;
         } else if (!is_somebody(l, owner->text, &recipient)) {
                 setting_error(l, owner,
-                              "owner %s is not allowed; expected \"territory\", \"field:NAME\", or the id of a person "
-                              "or a group",
+                              "owner %s is not allowed; expected \"territory\", \"field:NAME\", or the ID of a "
+                              "person or group",
                               quoted(l, owner->text));
         } else if (recipient.kind == RECIPIENT_FIELD) {
                 route->owner = recipient.name;
@@ -135,7 +135,7 @@ static void route_inform(Loader *l, const Setting *group, Route *route)
                 else
                         setting_error(
                                 l, setting,
-                                "inform %s is not allowed; expected \"field:NAME\", or the id of a person or a group",
+                                "inform %s is not allowed; expected \"field:NAME\", or the ID of a person or group",
                                 quoted(l, texts[i]));
 }
 
@@ -146,7 +146,7 @@ static void check_catch_all(Loader *l)
         for (const Setting *group = NULL; (group = loader_next(l, SECTION_ROUTE, group)); last = group)
                 if (always)
                         setting_error(l, group,
-                                      "this route is never used, because the route in line %u matches every response",
+                                      "this route is never used, because the route on line %u matches every response",
                                       always->line);
                 else if (!setting_child(group, "when"))
                         always = group;
@@ -156,7 +156,7 @@ static void check_catch_all(Loader *l)
                               "\"when\"");
         else if (last && always == last && table->routes[table->count - 1].owner_kind != ROUTE_OWNER_PARTY)
                 setting_error(l, last,
-                              "the last route must name a person or a group, so that no case is without an owner");
+                              "the last route must name a person or group, so that every case has an owner");
 }
 
 void load_routes(Loader *l)

@@ -22,7 +22,7 @@ bool loader_fields_are_mapped(Loader *l, const Setting *where, uint64_t reads)
         for (size_t i = 0; i < l->config->fields.count; i++)
                 if (missing & UINT64_C(1) << i)
                         setting_error(l, where,
-                                      TEXT_F " reads field %s, which no source maps; add it to a source's fields%s",
+                                      TEXT_F " uses field %s, which is not in any source's fields%s",
                                       TEXT_ARG(where->name), quoted(l, l->config->fields.fields[i].name),
                                       loader_mapped_text(l));
         return missing == 0;
@@ -97,7 +97,7 @@ const char *loader_scales_text(const Loader *l, const FieldRange ranges[static F
         Buffer b = buffer_in(l->scratch);
         for (size_t i = 0; i < l->config->fields.count; i++)
                 if ((reads & UINT64_C(1) << i) && ranges[i].is_known)
-                        buffer_putf(&b, "%s" TEXT_F " is %g..%g", b.len > 0 ? ", " : "; ",
+                        buffer_putf(&b, "%s" TEXT_F " ranges from %g to %g", b.len > 0 ? ", " : "; ",
                                     TEXT_ARG(l->config->fields.fields[i].name), ranges[i].min, ranges[i].max);
         return buffer_text(&b).data;
 }
@@ -110,11 +110,11 @@ static void check_scales(Loader *l, const Setting *when, const Expr *expr)
         if (expr_is_off_scale(expr, l->ranges, &off)) {
                 /* At the beginning if the clause was written with other spaces. */
                 const char *found = memmem(when->text.data, when->text.len, off.clause.data, off.clause.len);
-                setting_error(l, when, "threshold %g is outside %g..%g%s", off.number, l->ranges[off.field].min,
+                setting_error(l, when, "threshold %g is outside the scale of %g to %g%s", off.number, l->ranges[off.field].min,
                               l->ranges[off.field].max,
                               report_caret(l->scratch, when->text, found ? (size_t)(found - when->text.data) : 0));
         } else if (!expr_can_match(expr, l->ranges)) {
-                setting_error(l, when, "when can never match%s%s", loader_scales_text(l, l->ranges, expr_reads(expr)),
+                setting_error(l, when, "this condition can never match%s%s", loader_scales_text(l, l->ranges, expr_reads(expr)),
                               report_caret(l->scratch, when->text, 0));
         } else {
                 condition_warn_if_always_true(l, when, expr, NULL);
@@ -146,7 +146,7 @@ static const Policy *rule_policy(const Loader *l, const Setting *group)
                 setting_error(l, setting, "unknown policy %s%s", quoted(l, setting->text),
                               loader_nearest(l, SECTION_POLICY, setting->text));
         else
-                setting_error(l, group, "key \"policy\" is missing; there are %zu policies, and none is named \"default\"",
+                setting_error(l, group, "key \"policy\" is missing; it is required because none of the %zu policies is named \"default\"",
                               l->config->policy_count);
         return NULL;
 }
@@ -197,7 +197,7 @@ static void check_promoters(Loader *l)
         }
         if (happy)
                 setting_warning(l, happy,
-                                "it flags a score of %g, but no rule flags %g; a dissatisfied customer gives a low nps",
+                                "this rule flags a score of %g, but no rule flags %g; dissatisfied customers give low nps scores",
                                 scale.max, scale.min);
 }
 
@@ -210,7 +210,7 @@ void load_rules(Loader *l)
                         l->config->rules.scaled_fields |= UINT64_C(1) << i;
         for (const Setting *group = NULL; (group = loader_next(l, SECTION_RULE, group));) {
                 if (l->config->rules.count == RULES_MAX)
-                        setting_error(l, group, "too many rules; at most %d are allowed", RULES_MAX);
+                        setting_error(l, group, "too many rules (limit: %d)", RULES_MAX);
                 rule_read(l, group, &rules[l->config->rules.count++]);
         }
         for (Rule *rule = rules; rule < rules + l->config->rules.count; rule++) {

@@ -13,7 +13,7 @@ static bool field_number(Loader *l, const Setting *s, FieldType type, bool has_t
         FieldTable *table = &l->config->fields;
         if (!field_find(table, s->name, ret)) {
                 if (table->count == FIELDS_MAX) {
-                        setting_error(l, s, "field %s is over the limit; all sources together may have %d",
+                        setting_error(l, s, "cannot add field %s: too many fields (limit: %d across all sources)",
                                       quoted(l, s->name), FIELDS_MAX);
                         return false;
                 }
@@ -25,7 +25,7 @@ static bool field_number(Loader *l, const Setting *s, FieldType type, bool has_t
         FieldType known = table->fields[*ret].type;
         if (known == type || (*ret < FIELD_KNOWN_MAX && !has_type))
                 return true;
-        setting_error(l, s, "field %s is a %s%s, not a %s", quoted(l, s->name), field_type_text(known),
+        setting_error(l, s, "field %s has type %s%s, not %s", quoted(l, s->name), field_type_text(known),
                       *ret < FIELD_KNOWN_MAX ? "" : " in another source", field_type_text(type));
         return false;
 }
@@ -55,23 +55,23 @@ static void scale_read(Loader *l, const Setting *s, FieldType type, FieldPlace *
         const Setting *scale = setting_get(s, "scale");
         place->is_reversed = setting_flag(s, "reversed");
         if (place->is_reversed && !setting_child(s, "scale"))
-                setting_error(l, s, "field %s: reversed needs a scale", quoted(l, s->name));
+                setting_error(l, s, "field %s: reversed requires a scale", quoted(l, s->name));
         if (!scale) {
                 /* The one score whose scale is part of its name. */
                 place->has_scale = place->field == FIELD_NPS;
                 place->scale_max = place->has_scale ? 10 : 0;
                 if ((place->field == FIELD_CSAT || place->field == FIELD_CES) && !setting_child(s, "scale"))
-                        setting_warning(l, s, "field %s has no scale; any number is accepted", quoted(l, s->name));
+                        setting_warning(l, s, "field %s has no scale, so any number is accepted", quoted(l, s->name));
                 return;
         }
         place->has_scale = true;
         place->scale_min = setting_number(scale->first);
         place->scale_max = setting_number(scale->last);
         if (type != FIELD_TYPE_NUMBER)
-                setting_error(l, scale, "field %s: only a number has a scale; set type = \"number\"",
+                setting_error(l, scale, "field %s: scale requires type = \"number\"",
                               quoted(l, s->name));
         else if (!(place->scale_min < place->scale_max))
-                setting_error(l, scale, "field %s: the scale must begin with its smallest number", quoted(l, s->name));
+                setting_error(l, scale, "field %s: the scale must begin with its minimum", quoted(l, s->name));
         place->has_scale = place->scale_min < place->scale_max;
 }
 
@@ -79,7 +79,7 @@ static void labels_read(Loader *l, const Setting *s, FieldType type, FieldPlace 
 {
         const Setting *list = setting_get(s, "labels");
         if (list && type != FIELD_TYPE_NUMBER)
-                setting_error(l, list, "field %s: labels map to numbers; set type = \"number\"", quoted(l, s->name));
+                setting_error(l, list, "field %s: labels requires type = \"number\"", quoted(l, s->name));
         if (!list || type != FIELD_TYPE_NUMBER)
                 return;
         Label *labels = arena_array(l->arena, Label, setting_count(list) + 1);
@@ -91,7 +91,7 @@ static void labels_read(Loader *l, const Setting *s, FieldType type, FieldPlace 
                         continue;
                 double value = setting_number(number);
                 if (place->has_scale && (value < place->scale_min || value > place->scale_max))
-                        setting_error(l, number, "number %g is outside the scale %g..%g", value, place->scale_min,
+                        setting_error(l, number, "number %g is outside the scale of %g to %g", value, place->scale_min,
                                       place->scale_max);
                 for (size_t i = 0; i < place->label_count; i++)
                         if (text_equal(labels[i].label, text))
@@ -107,7 +107,7 @@ static void join_read(Loader *l, const Setting *s, FieldType type, FieldPlace *p
         bool is_whole = place->field == FIELD_SUBMITTED || place->field == FIELD_CUSTOMER;
         place->join = setting_text(s, "join");
         if (place->join.data && (type != FIELD_TYPE_TEXT || is_whole))
-                setting_error(l, s, "field %s: join is for texts other than submitted and customer",
+                setting_error(l, s, "field %s: join applies only to text fields other than submitted and customer",
                               quoted(l, s->name));
 }
 
@@ -118,7 +118,7 @@ static void erased_with_read(Loader *l, const Setting *s, FieldType type, FieldP
         place->erased_with = with ? (Erasure)text_index(with->text, words, COUNT_OF(words))
                                   : field_erased_with(place->field, type == FIELD_TYPE_TEXT || type == FIELD_TYPE_LIST);
         if (with && (place->field <= FIELD_CUSTOMER || place->field == FIELD_TERRITORY))
-                setting_error(l, with, "field %s is a part of the case; its retention cannot be changed",
+                setting_error(l, with, "field %s is part of the case, so its retention cannot be changed",
                               quoted(l, s->name));
 }
 
@@ -148,7 +148,7 @@ static void field_link_read(Loader *l, const Setting *field, const Setting *link
         (void)text_split(&fragment, '#', &url);
         const char *fault = url_fault(arena_join(l->scratch, url, TEXT("/"), fragment), "https|http", true, l->scratch);
         if (!fault && (mustache_use(template, 0) == MUSTACHE_UNUSED || memchr(origin.data, '{', origin.len)))
-                fault = "needs {{value}} after the host, as in \"https://help.example.com/t/{{value}}\"";
+                fault = "must contain {{value}} after the host, as in \"https://help.example.com/t/{{value}}\"";
         if (fault)
                 setting_error(l, link, "field %s: link %s", quoted(l, field->name), fault);
         place->link = template;
@@ -161,7 +161,7 @@ static void display_read(Loader *l, const Setting *s, FieldPlace *place)
         place->label = setting_text(s, "label");
         place->in_alerts = setting_get(s, "in_alerts") ? setting_flag(s, "in_alerts") : l->config->defaults.shows_fields_in_alerts;
         if (place->label.len == 0 && (link || setting_flag(s, "in_alerts")))
-                setting_error(l, s, "field %s: %s needs a label, because only labelled fields are shown", quoted(l, s->name),
+                setting_error(l, s, "field %s: %s requires a label, because only labelled fields are shown", quoted(l, s->name),
                               link ? "link" : "in_alerts");
         if (link)
                 field_link_read(l, s, link, place);
@@ -174,8 +174,8 @@ static bool place_read(Loader *l, const Setting *s, FieldPlace *ret)
         bool has_type = field_type_parse(setting_text(s, "type"), &type);
         if (!expr_is_field_name(s->name)) {
                 setting_error(l, s,
-                              "field %s cannot be named in a rule; a name has at most %d letters, digits and _, and is "
-                              "not a keyword of the rule language",
+                              "field name %s cannot be used in rules; use at most %d letters, digits and "
+                              "underscores, and avoid keywords such as \"and\"",
                               quoted(l, s->name), FIELD_NAME_BYTES_MAX);
                 return false;
         }
@@ -203,7 +203,7 @@ static void field_check_name(Loader *l, const Setting *s, const Source *source, 
         if (field == FIELD_KNOWN_MAX || source->place_of[field] || setting_child(s->parent, field_known(field)->name))
                 return;
         *meant |= UINT64_C(1) << field;
-        setting_warning(l, s, "field %s is a custom field without a built-in meaning; did you mean \"%s\" (%s)?",
+        setting_warning(l, s, "field %s is treated as a custom field; did you mean the built-in field \"%s\" (%s)?",
                         quoted(l, s->name), field_known(field)->name, field_known(field)->sentence);
 }
 
@@ -218,17 +218,18 @@ static void fields_check(Loader *l, const Setting *group, const Setting *fields,
         if (id && customer && id->path_count > 0 && customer->path_count > 0 &&
             text_equal(id->paths[0].text, customer->paths[0].text))
                 setting_warning(l, fields,
-                                "id and customer have the same path; a customer's second response would be dropped as "
-                                "a duplicate. id must identify the response");
+                                "id and customer have the same path, so a customer's second response would be "
+                                "dropped as a duplicate; map id to a value that identifies the response");
         if (!setting_child(fields, "id") && !(meant >> FIELD_ID & 1))
-                setting_warning(l, fields, "fields has no id; %s",
+                setting_warning(l, fields, "no id field is mapped, so %s",
                                 setting_child(group, "webhook") || setting_child(group, "poll")
-                                        ? "only identical bodies count as duplicates"
+                                        ? "only identical request bodies count as duplicates"
                                         : "duplicate responses are not detected");
         if (!setting_child(fields, "customer") && !(meant >> FIELD_CUSTOMER & 1) && anonymous && anonymous->is_default)
                 setting_warning(l, fields,
-                                "fields has no customer; dissatisfied responses are counted and nobody is notified. If "
-                                "that is intended, set anonymous = \"count\"; \"case\" opens a case for each");
+                                "no customer field is mapped, so dissatisfied responses are counted but nobody is "
+                                "notified. Set anonymous = \"count\" if that is intended, or anonymous = \"case\" to "
+                                "open a case for each");
 }
 
 static void range_widen(Loader *l, const FieldPlace *place)
@@ -275,7 +276,7 @@ static void places_read(Loader *l, const Setting *group, Source *source)
         /* With pilot.left it may hold churn records; reports_load.c checks that once the rules are known. */
         source->is_of_churn = !has_score && !is_of_confirmations(l, source);
         if (source->is_of_churn && !setting_get(setting_get(l->tree->main, "pilot"), "left"))
-                setting_error(l, fields, "fields has no score; one of type \"number\" is needed, such as nps");
+                setting_error(l, fields, "no score field is mapped; add a field of type \"number\", such as nps");
         fields_check(l, group, fields, source);
 }
 
@@ -294,7 +295,7 @@ static void timestamp_format_read(Loader *l, const Setting *group, Source *sourc
         source->timestamp_pattern = format->text;
         if (!memchr(format->text.data, '%', format->text.len))
                 setting_error(l, format,
-                              "timestamp_format %s is not known; expected \"iso8601\", \"epoch seconds\", \"epoch "
+                              "unknown timestamp_format %s; expected \"iso8601\", \"epoch seconds\", \"epoch "
                               "milliseconds\" or a pattern such as \"%%d.%%m.%%Y %%H:%%M\"",
                               quoted(l, format->text));
         else if (timestamp_pattern_check(format->text, &fault) < 0)
@@ -326,24 +327,24 @@ static void topic_check(Loader *l, const Setting *group)
         if (!topic)
                 return;
         if (!topic_is_good(topic->text))
-                setting_error(l, topic, "topic %s is invalid; at most 249 of a-z A-Z 0-9 . _ -",
+                setting_error(l, topic, "topic %s is not a valid topic name; use at most 249 letters, digits, dots, underscores and hyphens",
                               quoted(l, topic->text));
         if (text_equal(topic->text, l->config->kafka.dead_letters))
-                setting_error(l, topic, "topic %s is kafka.dead_letters; the daemon would consume its own output",
+                setting_error(l, topic, "topic %s is also used for kafka.dead_letters, so the daemon would consume its own output; use separate topics",
                               quoted(l, topic->text));
         if (text_equal(topic->text, l->config->kafka.events)) {
-                setting_warning(l, topic, "topic %s is kafka.events, so no events are published; use separate topics",
+                setting_warning(l, topic, "topic %s is also used for kafka.events, so no events are published; use separate topics",
                                 quoted(l, topic->text));
                 l->config->kafka.events = TEXT_NONE;
         }
         if (l->config->acts && text_equal(topic->text, l->config->acts->topic)) {
-                setting_warning(l, topic, "topic %s is kafka.acts, so no actions are read; use separate topics",
+                setting_warning(l, topic, "topic %s is also used for kafka.acts, so no actions are read; use separate topics",
                                 quoted(l, topic->text));
                 l->config->acts = NULL;
         }
         for (size_t i = 0; i < l->config->source_count; i++)
                 if (text_equal(l->config->sources[i].topic, topic->text))
-                        setting_error(l, topic, "topic %s is read by source %s already", quoted(l, topic->text),
+                        setting_error(l, topic, "topic %s is already read by source %s", quoted(l, topic->text),
                                       quoted(l, l->config->sources[i].name));
 }
 
@@ -357,17 +358,17 @@ static void growth_read(Loader *l, const Setting *group, Source *source)
                 source->settle = setting_get(group, "settle") ? settle : longest;
                 source->settle_at_most = longest;
         } else if (at_most && !setting_child(group, "settle")) {
-                setting_warning(l, at_most, "settle_at_most does nothing without complete or settle");
+                setting_warning(l, at_most, "settle_at_most has no effect without complete or settle");
         }
         source->updates = setting_span(group, "updates");
         if (settle.us > longest.us) {
-                setting_warning(l, at_most, "settle_at_most is shorter than settle, and applies instead");
+                setting_warning(l, at_most, "settle_at_most is shorter than settle, so it overrides settle");
                 source->settle = longest;
         }
         if (source_grows_for(source).us > 0 && !setting_child(setting_child(group, "fields"), "id")) {
                 setting_warning(l, group,
-                                "complete, settle and updates are ignored: they need the field id to recognise an "
-                                "updated response");
+                                "complete, settle and updates are ignored, because they need the id field to "
+                                "recognise an updated response");
                 source->settle = source->settle_at_most = source->updates = SPAN_ZERO;
         }
 }
@@ -381,8 +382,8 @@ static Retention retention_read(Loader *l, const Setting *group)
         (void)period_parse(setting_text(written, "people"), &r.people);
         if (says_comments && period_days(r.comments) > period_days(r.people))
                 setting_error(l, written,
-                              "retention.comments is longer than retention.people; a comment may identify its author, "
-                              "so it is erased with the personal data");
+                              "retention.comments is longer than retention.people, but comments are erased with the "
+                              "personal data because they may identify their author");
         l->config->has_retention |= MIN_OF(period_days(r.comments), period_days(r.people)) < INT32_MAX;
         return r;
 }
@@ -394,9 +395,9 @@ static void local_time_read(Loader *l, const Setting *group, Source *source)
                 if (!setting_flag(field, "local"))
                         continue;
                 if (!text_is(field->name, "submitted"))
-                        setting_error(l, field, "field %s: local is only for submitted", quoted(l, field->name));
+                        setting_error(l, field, "field %s: local applies only to submitted", quoted(l, field->name));
                 else if (!zone || zone->is_default)
-                        setting_error(l, field, "field %s: local needs the source's time_zone", quoted(l, field->name));
+                        setting_error(l, field, "field %s: local requires the source's time_zone", quoted(l, field->name));
                 else
                         source->counts_local_time = true;
         }
@@ -449,7 +450,7 @@ static void links_read(Loader *l)
                 links ? setting_flag(quiet, "links") : config->source_count > 1 || config->quarantine.us > 0;
         if (config->quarantine.us > 0 && !config->links_cases)
                 setting_error(l, links,
-                              "quiet.quarantine needs links: an owner has to hear who has reached the customer");
+                              "quiet.quarantine requires links, so that owners can see who has already reached the customer");
 }
 
 static const Expr *condition_read(Loader *l, const Setting *group, const char *name)

@@ -100,7 +100,7 @@ void load_source_poll(Loader *l, const Setting *group, Source *source)
         poll->more = path_read(l, written, "more");
         poll->next_parameter = setting_text(written, "next_parameter");
         if (poll->next_parameter.data && !setting_child(written, "next"))
-                setting_error(l, written, "poll.next_parameter needs next, the path of the next page's token");
+                setting_error(l, written, "poll.next_parameter requires poll.next, the path of the next page's token");
         poll->query_hash = (int64_t)text_hash(
                 arena_textf(l->scratch, TEXT_F "\n" TEXT_F "\n" TEXT_F "\n" TEXT_F, TEXT_ARG(poll->http.url),
                             TEXT_ARG(setting_text(written, "items")), TEXT_ARG(setting_text(written, "next")),

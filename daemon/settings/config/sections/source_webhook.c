@@ -15,8 +15,8 @@ static Text key_read(Loader *l, const Setting *group, const char *name, WebhookS
         Text key = secret.value;
         if (scheme == WEBHOOK_TOKEN && key.len < TOKEN_BYTES_MIN)
                 setting_warning(l, setting_get(group, name),
-                                "webhook.%s is shorter than %d characters and could be guessed; make one with: openssl "
-                                "rand -hex 24",
+                                "webhook.%s is shorter than %d characters and could be guessed; generate one with: "
+                                "openssl rand -hex 24",
                                 name, TOKEN_BYTES_MIN);
         if (scheme != WEBHOOK_STANDARD)
                 return key;
@@ -33,7 +33,9 @@ static Text header_read(Loader *l, const Setting *group, WebhookScheme scheme)
         if (header && (header->text.len == 0 || !text_is_word(header->text, "-_")))
                 setting_error(l, header, "webhook.header %s is not a valid header name", quoted(l, header->text));
         if (!setting_child(group, "header") && scheme == WEBHOOK_HMAC)
-                setting_error(l, group, "signature = \"hmac\" needs header, the name of the header with the signature");
+                setting_error(
+                        l, group,
+                        "signature = \"hmac\" requires header, the name of the header that contains the signature");
         return scheme == WEBHOOK_TYPEFORM ? TEXT("Typeform-Signature")
                : scheme == WEBHOOK_TALLY  ? TEXT("Tally-Signature")
                                           : setting_text(group, "header");
@@ -56,6 +58,6 @@ void load_source_webhook(Loader *l, const Setting *group, Source *source)
         source->webhook = webhook;
         if (!l->purpose.own && !setting_child(l->tree->main, "web") && !setting_child(l->tree->main, "intake"))
                 setting_error(l, written,
-                              "webhook needs a listener; add intake = { listen = \"127.0.0.1:8081\"; } or the web "
+                              "webhook requires a listener; add intake = { listen = \"127.0.0.1:8081\"; } or the web "
                               "section to closedloopd.conf");
 }

@@ -233,8 +233,9 @@ static Category *category_read(Loader *l, const Setting *group, Category *items,
                 c->labels[0] = label->text;
         for (const Setting *s = label ? label->first : NULL; s; s = s->next)
                 if (!language_is_known(s->name))
-                        setting_warning(l, s, "the label in %s is ignored; the languages are en, de, es, fr, pt and ar",
-                                        quoted(l, s->name));
+                        setting_warning(
+                                l, s, "ignoring the label in %s; the supported languages are en, de, es, fr, pt and ar",
+                                quoted(l, s->name));
                 else if (!s->is_bad)
                         c->labels[language_index(language_find(s->name))] = s->text;
         return c;
@@ -279,7 +280,8 @@ static void cause_labels_read(Loader *l, Taxonomy *t)
         for (const Setting *group = NULL; (group = setting_item(list, group));) {
                 const Category *cause = category_read(l, group, t->causes, &t->cause_count);
                 if (cause && !text_is_among(cause->name, l->config->causes, l->config->cause_count))
-                        setting_warning(l, group, "%s is not among outcomes.causes, so only earlier cases can have it",
+                        setting_warning(l, group,
+                                        "%s is not in outcomes.causes, so its label applies only to earlier cases",
                                         quoted(l, cause->name));
         }
 }
@@ -292,7 +294,7 @@ static void cause_model_read(Loader *l, Taxonomy *t)
                 return;
         t->cause_model = field_model_find(&l->config->fields, name->text);
         if (!t->cause_model) {
-                setting_error(l, name, "outcomes.model %s is not among the models", quoted(l, name->text));
+                setting_error(l, name, "outcomes.model %s is not defined in models", quoted(l, name->text));
                 return;
         }
         for (size_t i = 0; i < l->config->cause_count; i++)
@@ -300,7 +302,8 @@ static void cause_model_read(Loader *l, Taxonomy *t)
                                                   &label);
         if (matched < t->cause_model->model.label_count)
                 setting_warning(l, name,
-                                "only %zu of the model's %zu labels are in outcomes.causes and can be suggested",
+                                "outcomes.causes contains only %zu of the model's %zu labels, so the others cannot be "
+                                "suggested",
                                 matched, t->cause_model->model.label_count);
 }
 

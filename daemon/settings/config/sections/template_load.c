@@ -50,14 +50,14 @@ static void template_read(Loader *l, Text folder, Text name, size_t language)
         if (r >= 0 && wording_was_default(key, content, l->scratch))
                 content = wording_default(message, is_shared, language_of(language));
         if (is_shared && language > 0)
-                report_error(l->report, file, 0, "shared channels always use English");
+                report_error(l->report, file, 0, "this template is not used, because shared channels always use English");
         else if (is_shared && !message_has(message, KIND_FOR_ROOMS))
-                report_error(l->report, file, 0, "shared channels never receive \"%s\"", message_text(message));
+                report_error(l->report, file, 0, "this template is not used, because shared channels never receive \"%s\"", message_text(message));
         else if (r < 0)
-                report_error(l->report, file, 0, "could not be read: %s",
+                report_error(l->report, file, 0, "could not read the file: %s",
                              file_error_text(l->scratch, r, TEMPLATE_BYTES_MAX));
         else if (!text_is_utf8(content))
-                report_error(l->report, file, 0, "is not UTF-8");
+                report_error(l->report, file, 0, "the file is not valid UTF-8");
         else if (mustache_compile(l->arena, content, names, WORDING_NAME_COUNT + fields->count, &template, &fault) < 0)
                 report_at(l->report, file, content, fault.offset, fault.message);
         else
@@ -75,7 +75,7 @@ static void translations_read(Loader *l, Text folder, Text tag, size_t language)
         Text inner = arena_textf(l->scratch, TEXT_F "/" TEXT_F, TEXT_ARG(folder), TEXT_ARG(tag));
         int r = loader_list(l, inner, &list);
         if (r < 0)
-                report_error(l->report, inner, 0, "could not be listed: %s", strerror(-r));
+                report_error(l->report, inner, 0, "could not list the directory: %s", strerror(-r));
         for (size_t i = 0; r >= 0 && i < list.count; i++)
                 template_read(l, inner, list.names[i], language);
 }
@@ -102,7 +102,7 @@ static void translations_fill(Loader *l, Text folder)
                         if (is_for_customer(m) ? l->config->customers.sends[m] && is_customers : is_read)
                                 report_warning(
                                         l->report, folder, 0,
-                                        "there is no %s/%s.mustache: readers of \"%s\" get the untranslated template",
+                                        "%s/%s.mustache is missing, so recipients with language \"%s\" get the untranslated template",
                                         tag, message_text(m), tag);
                 }
         }
@@ -127,7 +127,7 @@ void load_templates(Loader *l)
                 return;
         }
         if (r < 0) {
-                setting_error(l, setting, "templates: %s could not be listed: %s", quoted(l, setting->text),
+                setting_error(l, setting, "templates: could not list the directory %s: %s", quoted(l, setting->text),
                               strerror(-r));
                 return;
         }

@@ -78,7 +78,7 @@ static Text cell_resolve_person_or_group(const AbsenceRow *row, int column)
                 return id;
         parties_offer(l, &nearest, false);
         if (roster_is_ambiguous(&l->config->roster, written))
-                report_warning(l->report, row->file, row->line, "%s %s matches several people; use the exact id",
+                report_warning(l->report, row->file, row->line, "%s %s matches several people; use the exact ID",
                                AWAY_CSV[column].name, quoted(l, written));
         else if (!l->people_are_incomplete)
                 report_warning(l->report, row->file, row->line, "%s %s is not in people.csv and is ignored%s",
@@ -97,8 +97,8 @@ static void unknown_status_warn(const AbsenceRow *row)
         name_index_add(row->unknown_statuses, status, status);
         report_warning(
                 row->l->report, row->file, row->line,
-                "unknown status %s: such rows count as absences; write \"approved\" or \"rejected\", or leave them "
-                "out of the export",
+                "unknown status %s, so these rows count as absences; use \"approved\" or \"rejected\", or omit the "
+                "rows from the export",
                 quoted(row->l, status));
 }
 
@@ -113,7 +113,7 @@ static void row_read(const AbsenceRow *row, WallTime since)
         if (!wall_is_set(a.from) || !wall_is_set(a.until))
                 return;
         if (!wall_before(a.from, a.until)) {
-                skipped_row_report(row, "until is before from");
+                skipped_row_report(row, "\"until\" is earlier than \"from\"");
                 return;
         }
         a.person = wall_before(a.until, since) ? TEXT_NONE : cell_resolve_person_or_group(row, AWAY_PERSON);

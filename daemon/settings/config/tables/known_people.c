@@ -425,13 +425,12 @@ void known_people_match(Loader *l, Person *persons)
                 if (!p->key.data)
                         identity_set(l, persons, p, NULL);
                 if (previous && previous->match != p)
-                        row_fault(
-                                &l->person_rows[p - persons],
-                                "this id was somebody else's (settings and tables that name it now mean this person)");
+                        row_fault(&l->person_rows[p - persons], "this ID used to belong to somebody else (settings and "
+                                                                "tables that use it now refer to this person)");
                 else if (previous && name_and_address_have_changed(previous, p))
                         row_report(&l->person_rows[p - persons], true,
-                                   "name and address have both changed (%s keeps their cases and links under the new "
-                                   "name)",
+                                   "both the name and the email address have changed (%s keeps their cases and links "
+                                   "under the new name)",
                                    quoted(l, previous->name));
         }
 }

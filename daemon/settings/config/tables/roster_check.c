@@ -46,7 +46,8 @@ void roster_check_managers(Loader *l)
                 /* HR systems make the head of the company their own manager. */
                 if (p && walk[p - roster->persons] == i + 1 && !text_equal(p->manager, p->id))
                         row_report(&l->person_rows[p - roster->persons], true,
-                                   "manager %s is also below them (each escalates to the manager in their own row)",
+                                   "manager %s also reports to this person, which forms a loop (each escalates to the "
+                                   "manager in their own row)",
                                    quoted(l, p->manager));
         }
 }
@@ -88,7 +89,7 @@ void roster_check_zone(ZoneCheck *check, const RosterRow *row, const ZoneUse *us
         if (!doubt.data)
                 return;
         const bool is_last = ++check->warnings > ZONE_WARNINGS_MAX;
-        row_report(row, true, "working hours are read in " TEXT_F ", " TEXT_F "; set time_zone%s",
+        row_report(row, true, "working hours are interpreted in " TEXT_F ", " TEXT_F "; set time_zone%s",
                    TEXT_ARG(use->zone->name), TEXT_ARG(doubt),
                    is_last ? " (further rows are not checked for this)" : "");
 }

@@ -29,7 +29,7 @@ static const CsvColumn PERSON_CSV[PERSON_COLUMNS] = {
         [PERSON_ID] = { "id", true, "identifier used in territories, routes and commands; no spaces",
                         "employee id|employee number|user id|user name|emp id" },
         [PERSON_NAME] = { "name", false, "display name", "full name|display name|employee name" },
-        [PERSON_EMAIL] = { "email", false, "address for channels of type email", "work email|email address|mail" },
+        [PERSON_EMAIL] = { "email", false, "email address, used by email channels", "work email|email address|mail" },
         [PERSON_CHANNELS] = { "channels", false,
                               "channel names in order of preference; default: default_channels",
                               "channel" },
@@ -39,19 +39,19 @@ static const CsvColumn PERSON_CSV[PERSON_COLUMNS] = {
         [PERSON_HOURS] = { "hours", false,
                            "working hours, such as Mo-Fr 08:00-18:00; default: the unit's, then the global hours",
                            "working hours" },
-        [PERSON_LANGUAGE] = { "language", false, "such as en or pt-BR" },
+        [PERSON_LANGUAGE] = { "language", false, "language tag, such as en or pt-BR" },
         [PERSON_MANAGER] = { "manager", false, "person or group that receives escalations",
                              "manager id|manager email|reports to|supervisor" },
         [PERSON_DIRECTOR] = { "director", false, "person or group above the manager" },
         [PERSON_DELEGATE] = { "delegate", false, "person or group that covers absences" },
         [PERSON_UNIT] = { "unit", false,
-                          "unit for reports; if defined in units, also for time zone, hours and holidays" },
+                          "unit for reports; if it is defined in units, it also sets the time zone, hours and holidays" },
         [PERSON_FROM] = { "from", false, "first day; default: no limit", FROM_ALIASES },
         [PERSON_UNTIL] = { "until", false, "last day, inclusive; default: no limit", UNTIL_ALIASES },
         [PERSON_COUNTRY] = { "country", false,
-                             "holiday calendar that replaces the unit's: de or Germany means holidays/de.ics" },
+                             "holiday calendar that replaces the unit's; de or Germany selects holidays/de.ics" },
         [PERSON_HOLIDAYS] = { "holidays", false, "additional .ics files of days off" },
-        [PERSON_CHAT_NAME] = { "chat_name", false, "user name or ID in the chat service, for mentions and for Mattermost's direct messages" },
+        [PERSON_CHAT_NAME] = { "chat_name", false, "username or ID in the chat service, for mentions and for Mattermost's direct messages" },
         [PERSON_STATUS] = { "status", false, "a value such as Terminated causes a warning unless until is set",
                             "employment status|employee status|worker status|account status|active status|active|is "
                             "active|"
@@ -76,13 +76,13 @@ static const CsvColumn GROUP_CSV[GROUP_COLUMNS] = {
         [GROUP_MEMBER] = { "member", true, "one person per row, or several separated by commas or semicolons",
                            "members" },
         [GROUP_HOURS] = { "hours", false,
-                          "as in people.csv; this and later columns need only one row per group" },
-        [GROUP_TIME_ZONE] = { "time_zone", false, "as in people.csv" },
-        [GROUP_MANAGER] = { "manager", false, "as in people.csv" },
-        [GROUP_DIRECTOR] = { "director", false, "as in people.csv" },
-        [GROUP_UNIT] = { "unit", false, "as in people.csv" },
+                          "same as in people.csv; this and the following columns are needed in only one row per group" },
+        [GROUP_TIME_ZONE] = { "time_zone", false, "same as in people.csv" },
+        [GROUP_MANAGER] = { "manager", false, "same as in people.csv" },
+        [GROUP_DIRECTOR] = { "director", false, "same as in people.csv" },
+        [GROUP_UNIT] = { "unit", false, "same as in people.csv" },
         [GROUP_ASSIGN] = { "assign", false,
-                           "round-robin or least-loaded; default: the first to claim a case" },
+                           "how cases are assigned: round-robin or least-loaded; default: to the first member who claims one" },
 };
 
 static const CsvColumn TERRITORY_CSV[TERRITORY_COLUMNS] = {
@@ -138,7 +138,7 @@ static void roster_look_aside(Loader *l, const char *key, Text name)
                 return;
         for (size_t i = 0; i < list.count; i++)
                 if (strncasecmp(list.names[i].data, key, strlen(key)) == 0 && !name_is_put_aside(list.names[i]))
-                        report_warning(l->report, list.names[i], 0, "ignored: the expected file name is " TEXT_F,
+                        report_warning(l->report, list.names[i], 0, "this file is ignored; the expected file name is " TEXT_F,
                                        TEXT_ARG(name));
 }
 
@@ -190,10 +190,10 @@ static const char *cell_fault(const RosterRow *row, size_t column)
         if (text_is_empty(cell))
                 return NULL;
         if (text_has_control(cell))
-                return arena_textf(l->scratch, "%s holds control characters, such as a line feed", name).data;
-        const char *why = is_rounded(cell)          ? "was rounded by a spreadsheet; give the column the format \"text\" "
-                                                      "there, and enter it again"
-                          : is_failed_formula(cell) ? "is a formula that failed in the spreadsheet; fix it there"
+                return arena_textf(l->scratch, "%s contains control characters, such as a line break", name).data;
+        const char *why = is_rounded(cell)          ? "was rounded by a spreadsheet; format the column as text and "
+                                                      "enter the value again"
+                          : is_failed_formula(cell) ? "is a spreadsheet formula error; fix it in the spreadsheet"
                                                     : NULL;
         return why ? arena_textf(l->scratch, "%s %s %s", name, quoted(l, cell), why).data : NULL;
 }
@@ -291,7 +291,7 @@ static const char *id_fault(const RosterRow *row)
                 return territory_pattern_fault(row->id);
         return name_is_id(row->id) ? NULL
                                    : arena_textf(l->scratch,
-                                                 "%s %s is not a valid id; use no white space, ':' or ',' and at most %d bytes",
+                                                 "%s %s is not a valid ID; use at most %d bytes, without spaces, colons or commas",
                                                  name, quoted(l, row->id), NAME_BYTES_MAX)
                                              .data;
 }
@@ -306,10 +306,10 @@ static void row_days_read(RosterRow *row, DateOrder order)
         if (row->first_day <= row->last_day)
                 return;
         if (!known) {
-                row->fault = "until is before from";
+                row->fault = "\"until\" is earlier than \"from\"";
                 return;
         }
-        row_fault(row, "until is before from (the previous dates stay in effect)");
+        row_fault(row, "\"until\" is earlier than \"from\" (the previous dates stay in effect)");
         row->first_day = known->first_day;
         row->last_day = known->last_day;
 }
@@ -324,7 +324,7 @@ static const char *shift_fault(const RosterRow *row, TextList raw, DateOrder ord
         bool is_shifted = email.len > 0 && !memchr(email.data, '@', email.len);
         for (size_t i = PERSON_FROM; i <= PERSON_UNTIL; i++)
                 is_shifted |= row->cells[i].len > 0 && date_read(row->cells[i], order, row->l->scratch, &(DateTime){ 0 });
-        return is_shifted ? "the cells are shifted; put cells that contain the separator in quotes" : NULL;
+        return is_shifted ? "the cells are in the wrong columns; put quotes around cells that contain the separator" : NULL;
 }
 
 /* The usable rows, sorted. In place of an unusable row of a known person stands their previous one. */
@@ -537,7 +537,7 @@ static Text party_resolve(const RosterRow *row, size_t column, Text written)
                 return id.data ? id : written;
         const char *effect = row->list == LIST_TERRITORIES ? TO_CATCH_ALL : "";
         if (roster_is_ambiguous(&l->config->roster, written))
-                row_fault(row, "%s %s matches several people; use the exact id%s", name, quoted(l, written), effect);
+                row_fault(row, "%s %s matches several people; use the exact ID%s", name, quoted(l, written), effect);
         else
                 row_fault(row, "%s %s is not in people.csv or groups.csv%s%s", name, quoted(l, written),
                           nearest_party(l, written), effect);
@@ -595,9 +595,9 @@ static void person_channel(const RosterRow *row, Person *person, Text *names, Te
         else if (!channel && !l->is_incomplete[SECTION_CHANNEL])
                 row_warning(row, "unknown channel %s%s", quoted(l, name), loader_nearest(l, SECTION_CHANNEL, name));
         else if (channel && channel->needs_email && text_is_empty(person->email))
-                row_warning(row, "channel %s needs an address in column \"email\"", quoted(l, name));
+                row_warning(row, "channel %s requires an address in the \"email\" column", quoted(l, name));
         else if (channel && channel->needs_phone && !phone_dialled(l->scratch, person->phone).data)
-                row_warning(row, "channel %s needs a number in column \"phone\"", quoted(l, name));
+                row_warning(row, "channel %s requires a number in the \"phone\" column", quoted(l, name));
         else
                 names[person->channel_count++] = name;
 }
@@ -648,7 +648,7 @@ static Text cell_email(const RosterRow *row)
         if (written.data && mailbox_parse(written, &name, &address))
                 return arena_text(row->l->arena, address);
         if (written.data)
-                row_fault(row, "email %s is not a valid address; expected one address, such as ana@example.com",
+                row_fault(row, "email %s is invalid; give a single address, such as ana@example.com",
                             quoted(row->l, written));
         return TEXT_NONE;
 }
@@ -774,7 +774,7 @@ static void group_members(const RosterRow *row, Group *group, Text *members, con
         const Roster *roster = &l->config->roster;
         Text cell = cell_line(row, GROUP_MEMBER), part, written;
         if (text_is_empty(row->cells[GROUP_MEMBER]))
-                row_fault(row, "member is empty (the row adds nobody)");
+                row_fault(row, "member is empty (no member is added)");
         while (text_split(&cell, ';', &part)) {
                 char separator = is_one_name(l, part) ? ';' : ',';
                 while (text_split(&part, separator, &written)) {
@@ -782,7 +782,7 @@ static void group_members(const RosterRow *row, Group *group, Text *members, con
                         const Group **last = &last_group[roster_first_row(roster, id)];
                         if (!roster_knows_person(l, id)) {
                                 if (id.len > 0 && !l->people_are_incomplete)
-                                        row_fault(row, "member %s is not in people.csv%s (the group goes on without them)", quoted(l, id),
+                                        row_fault(row, "member %s is not in people.csv%s (the member is skipped)", quoted(l, id),
                                                   nearest_party(l, id));
                         } else if (*last == group) {
                                 row_warning(row, "member %s appears twice", quoted(l, id));
@@ -818,7 +818,7 @@ static Sharing cell_sharing(const RosterRow *row)
                 if (csv_heading_equal(word, text_from(words[i])))
                         return i;
         if (word.len > 0)
-                row_warning(row, "assign %s is not one of claim, round-robin, least-loaded", quoted(row->l, word));
+                row_warning(row, "assign %s is invalid; expected \"claim\", \"round-robin\" or \"least-loaded\"", quoted(row->l, word));
         return SHARING_CLAIM;
 }
 
@@ -849,7 +849,7 @@ static void group_check_case(const RosterRow *row, NameIndex *seen)
 {
         const Text other = name_index_find(seen, row->id);
         if (other.data)
-                row_warning(row, "it differs from group %s only in case, but is a separate group; write both alike",
+                row_warning(row, "the name differs from group %s only in letter case, so this is a separate group; use the same spelling for both",
                             quoted(row->l, other));
         else
                 name_index_add(seen, row->id, row->id);
@@ -875,7 +875,7 @@ static void groups_load(Loader *l, ZoneCheck *check)
                 group_check_case(&rows[first], seen);
                 group_read(&rows[first], next - first, last_group, check, groups);
                 if (!l->people_are_incomplete && groups->member_count > 0 && !roster_has(roster, groups->id, l->now))
-                        row_fault(&rows[first], "no member is active today; its cases go to the next in line");
+                        row_fault(&rows[first], "no member is active today, so the group's cases go to the next person in line");
                 groups++;
         }
 }
@@ -953,7 +953,8 @@ static void territories_check_case(Loader *l)
                     (has_one_case(a->id) || has_one_case(b->id)))
                         report_warning(
                                 l->report, b->file, b->line,
-                                "territory %s differs from %s in line %u only in case, which counts; write both alike",
+                                "territory %s differs from %s on line %u only in letter case, so they are separate "
+                                "territories; use the same spelling for both",
                                 quoted(l, b->id), quoted(l, a->id), a->line);
         }
 }
@@ -966,7 +967,7 @@ void loader_check_territories(Loader *l, const Setting *when, const Expr *expr)
                 Text listed = roster_canonical_territory(roster, list.texts[i]);
                 if (text_equal(listed, list.texts[i]))
                         continue;
-                setting_warning(l, when, "territory %s is written %s in territories.csv, and case counts",
+                setting_warning(l, when, "territory %s is spelt %s in territories.csv, and territories are case-sensitive",
                                 quoted(l, list.texts[i]), quoted(l, listed));
                 l->config->fields.roster = NULL; /* the condition must still see the spelling that it expects */
         }

@@ -20,7 +20,7 @@ static bool row_is_corroborated(const RosterRow *row)
 
 static void overlap_report(const RosterRow *faulty, const RosterRow *other, const char *effect)
 {
-        row_fault(faulty, "this row's dates overlap those of line %u%s", other->line, effect);
+        row_fault(faulty, "this row's dates overlap those on line %u%s", other->line, effect);
 }
 
 /* Decides between two rows that begin on the same day, and leaves the winner in *kept. */
@@ -29,7 +29,7 @@ static void same_start_conflict_resolve(RosterRow *kept, const RosterRow *row)
         const bool is_territory = row->list == LIST_TERRITORIES,
                    is_tie = row_is_corroborated(kept) == row_is_corroborated(row);
         if (is_territory && is_tie && kept->last_day == row->last_day && !text_equal(owner_of(kept), owner_of(row))) {
-                row_fault(row, "line %u names another owner for the same days" TO_CATCH_ALL, kept->line);
+                row_fault(row, "line %u names a different owner for the same dates" TO_CATCH_ALL, kept->line);
                 kept->fault = "several owners";
                 return;
         }
@@ -53,7 +53,7 @@ size_t rows_separate(RosterRow *rows, size_t count)
                         /* The row lies inside the previous one, and would end its period early. */
                         overlap_report(row, last, " (the row is skipped)");
                 } else {
-                        overlap_report(last, row, " (it ends where that row begins)");
+                        overlap_report(last, row, " (this row ends where that one begins)");
                         last->last_day = row->first_day - 1;
                         rows[kept++] = *row;
                 }

@@ -53,8 +53,8 @@ static void malformed_ranges_check(Loader *l)
         for (const TerritoryPart *part = index->parts; part < index->parts + index->count; part++)
                 if (part->kind != PART_RANGE && warnings < WARNINGS_MAX && has_two_numbers(part->written))
                         item_warn(l, part,
-                                  "is read as a name, not as a range; join ascending bounds of equal length with a "
-                                  "hyphen, as in 01000-19999 or BD1-BD9, BD10-BD15",
+                                  "is read as a name, not as a range; write a range as two ascending codes of equal "
+                                  "length with a hyphen, as in 01000-19999 or BD1-BD9, BD10-BD15",
                                   &warnings);
 }
 
@@ -93,7 +93,7 @@ static void overlaps_check(Loader *l)
                                 continue;
                         const Text owner = (territory_part_compare_precedence(a, b) < 0 ? a : b)->row->owner;
                         item_warn(l, b,
-                                  arena_textf(l->scratch, "overlaps %s in line %u; where both match, %s gets the case",
+                                  arena_textf(l->scratch, "overlaps %s on line %u; where both match, %s gets the case",
                                               quoted(l, a->written), row_of(l, a->row)->line, quoted(l, owner))
                                           .data,
                                   &warnings);
@@ -172,8 +172,9 @@ static void shadowed_prefixes_check(Loader *l)
                         continue;
                 const Text doubt = arena_textf(
                         scratch,
-                        "also takes values such as %s from %s in line %u, so %s gets them and not %s. If that is "
-                        "intended, add a row %s for the same owner; otherwise give those values a row of their own",
+                        "also matches values such as %s that would otherwise match %s on line %u, so %s gets them "
+                        "instead of %s. If that is intended, add a row %s for the same owner. Otherwise, give those "
+                        "values their own row",
                         quoted(l, value), quoted(l, prefix->written), row_of(l, prefix->row)->line,
                         quoted(l, code->row->owner), quoted(l, prefix->row->owner),
                         quoted(l, arena_join(scratch, code->written, TEXT(" *"))));
@@ -204,9 +205,9 @@ static void names_now_read_as_ranges_check(Loader *l)
         if (count > 0)
                 report_warning(
                         l->report, l->territory_rows->file, 0,
-                        "these rows are read as ranges or lists, and so also match their members: %s. If that is "
-                        "intended, set compatibility = \"0.6\". If a row is only a name, give each member that "
-                        "belongs to somebody else a row of its own",
+                        "these rows are read as ranges or lists, so they also match each value within them: %s. If "
+                        "that is intended, set compatibility = \"0.6\". If a row is just a name, add a row for each "
+                        "value that belongs to somebody else",
                         buffer_text(&names).data);
 }
 
@@ -231,7 +232,7 @@ static void token_territory_patterns_check(Loader *l)
                     is_range_prefix_or_list(roster->territory_index, roster_canonical_territory(roster, scope->text)))
                         setting_warning(l, scope,
                                         "territory %s is a range, prefix or list, but a token sees only cases whose "
-                                        "territory is written exactly so; restrict it with person instead",
+                                        "territory is exactly this text; restrict the token with person instead",
                                         quoted(l, scope->text));
         }
 }
@@ -249,6 +250,6 @@ const char *territory_pattern_fault(Text pattern)
 {
         for (Text item; territory_item_next(&pattern, &item);)
                 if (memchr(item.data, '*', item.len - 1))
-                        return "a '*' is allowed only at the end of a territory";
+                        return "\"*\" is allowed only at the end of a territory";
         return NULL;
 }
