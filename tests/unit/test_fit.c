@@ -52,7 +52,7 @@ static void a_customer_who_is_never_there_is_noticed_after_twenty_answers(void *
         look(s, 19, VERDICT_CALL, NO_CUSTOMER);
         assert_int_equal(fit.misfit_count, 0);
         look(s, 1, VERDICT_CALL, NO_CUSTOMER);
-        assert_string_equal(wrong(FIELD_CUSTOMER), "customer is not in the message at customer.id");
+        assert_string_equal(wrong(FIELD_CUSTOMER), "customer is missing from the record at customer.id");
         assert_string_equal(fit.misfits[0].keys, "response_id, submitted_at, customer_id, account, answers");
         assert_int_equal(fit.misfit_count, 1);
         look(s, 1, VERDICT_CALL, GOOD);
@@ -108,7 +108,7 @@ static void a_phone_that_is_never_there_is_noticed_later(void **state UNUSED)
         assert_null(wrong(FIELD_PHONE));
         look(s, 1, VERDICT_CALL, GOOD);
         assert_string_equal(wrong(FIELD_PHONE),
-                            "phone is not in the message at customer.phone");
+                            "phone is missing from the record at customer.phone");
 }
 
 static void answers_that_cannot_be_judged_are_noticed_with_the_score(void **state UNUSED)
@@ -116,7 +116,7 @@ static void answers_that_cannot_be_judged_are_noticed_with_the_score(void **stat
         Survey *s = survey();
         look(s, 20, VERDICT_UNJUDGEABLE, NO_SCORE);
         assert_string_equal(wrong(MISFIT_JUDGED),
-                            "nps is not in the message at answers.nps; available keys: answers.NPS");
+                            "nps is missing from the record at answers.nps; available keys: answers.NPS");
         for (int i = 0; i < 500; i++) { /* a tenth is no recovery */
                 look(s, 1, i % 10 ? VERDICT_UNJUDGEABLE : VERDICT_CALL, i % 10 ? NO_SCORE : GOOD);
                 assert_true(wrong(MISFIT_JUDGED) && !fit_is_proven(&fit, NOTICE_NOTHING_JUDGED));
@@ -138,7 +138,7 @@ static void the_surveys_id_in_place_of_the_answers_is_noticed(void **state UNUSE
         Survey *s = survey();
         look(s, 100, VERDICT_SATISFIED, "{\"response_id\":\"same\",\"answers\":{\"nps\":9}}");
         assert_string_equal(wrong(FIELD_ID),
-                            "id is the same in consecutive responses, at response_id: all but the first are "
+                            "id (at response_id) is the same in consecutive responses, so all but the first are "
                             "treated as duplicates");
         s = survey();
         for (int i = 0; i < 3000; i++) /* an answer that comes again and again */
@@ -154,7 +154,7 @@ static void times_that_cannot_be_read_are_noticed(void **state UNUSED)
         look(s, 20, VERDICT_SATISFIED,
              "{\"response_id\":1,\"submitted_at\":\"10/11/2026 07:00\",\"answers\":{\"nps\":9}}");
         assert_string_equal(wrong(FIELD_SUBMITTED),
-                            "submitted is unreadable, the record's time is used, at submitted_at");
+                            "submitted (at submitted_at) is unreadable, the record's time is used");
         s = survey(); /* local time, said to be UTC */
         look(s, 20, VERDICT_SATISFIED,
              "{\"response_id\":1,\"submitted_at\":\"2026-11-20T09:00:00Z\",\"answers\":{\"nps\":9}}");

@@ -85,11 +85,11 @@ static void a_field_that_is_not_there_is_shown_with_its_path_and_the_keys_that_a
 {
         const JsonValue *root =
                 explained("relationship", "{\"id\":1,\"nps\":1,\"Customer ID\":\"c-1\",\"comment\":\"\"}");
-        assert_text(said_of(root, "customer", "why"), "not in the message at customer");
+        assert_text(said_of(root, "customer", "why"), "missing from the record at customer");
         assert_text(said_of(root, "customer", "near"), "id, nps, 'Customer ID', comment");
         assert_text(said_of(root, "comment", "why"), "empty at comment");
         root = explained("relationship", "{\"id\":1,\"nps\":11}");
-        assert_text(said_of(root, "nps", "why"), "off its scale at nps");
+        assert_text(said_of(root, "nps", "why"), "outside its scale at nps");
 }
 
 static bool is_for_a_turn(const Source *source, int id, int nps, WallTime at)

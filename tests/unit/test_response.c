@@ -65,10 +65,10 @@ static void numbers_are_numbers_and_texts_that_are_numbers(void **state UNUSED)
                 { "18446744073709551615", "number 1.8446744073709552e+19" },
                 { "123456789012345678901234567890", "number 1.2345678901234568e+29" },
                 { "\"123456789012345678901234567890\"", "number 1.2345678901234568e+29" },
-                { "1e999", "unknown: too large a number" },
-                { "-1e999", "unknown: too large a number" },
-                { "\"1e999\"", "unknown: too large a number" },
-                { "\"-1.5E999\"", "unknown: too large a number" },
+                { "1e999", "unknown: a number that is too large" },
+                { "-1e999", "unknown: a number that is too large" },
+                { "\"1e999\"", "unknown: a number that is too large" },
+                { "\"-1.5E999\"", "unknown: a number that is too large" },
                 { "\"e9\"", "unknown: not a number" },
                 { "\"7,5\"", "number 7.5" },
                 { "\"7 of 10\"", "unknown: not a number" },
@@ -102,13 +102,13 @@ static void a_number_off_its_scale_is_unknown(void **state UNUSED)
                 { "10", "number 10" },
                 { "\"10\"", "number 10" },
                 { "9.99", "number 9.9900000000000002" },
-                { "11", "unknown: off its scale" },
-                { "-1", "unknown: off its scale" },
-                { "10.0000001", "unknown: off its scale" },
-                { "99", "unknown: off its scale" }, /* how some tools write "not answered" */
-                { "9007199254740993", "unknown: off its scale" },
-                { "18446744073709551615", "unknown: off its scale" },
-                { "1e999", "unknown: too large a number" },
+                { "11", "unknown: outside its scale" },
+                { "-1", "unknown: outside its scale" },
+                { "10.0000001", "unknown: outside its scale" },
+                { "99", "unknown: outside its scale" }, /* how some tools write "not answered" */
+                { "9007199254740993", "unknown: outside its scale" },
+                { "18446744073709551615", "unknown: outside its scale" },
+                { "1e999", "unknown: a number that is too large" },
         };
         Survey *s = survey_empty();
         (void)survey_scale(s, "f", "v", 0, 10);
@@ -127,9 +127,9 @@ static void labels_stand_for_their_numbers(void **state UNUSED)
                 { "\"3\"", "number 4" }, /* a label first */
                 { "3", "number 3" },     /* but not for a number */
                 { "\"2\"", "number 2" },
-                { "\"Off\"", "unknown: off its scale" },
-                { "\"Very satisfie\"", "unknown: none of its labels" },
-                { "\"Very satisfied!\"", "unknown: none of its labels" },
+                { "\"Off\"", "unknown: outside its scale" },
+                { "\"Very satisfie\"", "unknown: not one of its labels" },
+                { "\"Very satisfied!\"", "unknown: not one of its labels" },
                 { "true", "unknown: not a number" },
         };
         Survey *s = survey_empty();
@@ -190,10 +190,10 @@ static void texts_are_trimmed_and_ids_keep_every_digit(void **state UNUSED)
                 { "[\"only one\"]", "text only one" },
                 { "[7]", "text 7" },
                 { "[\" \"]", "unknown: empty" },
-                { "[\"one\",\"two\"]", "unknown: not a text" },
-                { "[[\"one\"]]", "unknown: not a text" },
+                { "[\"one\",\"two\"]", "unknown: not a string" },
+                { "[[\"one\"]]", "unknown: not a string" },
                 { "[null]", "unknown: empty" },
-                { "{\"text\":\"x\"}", "unknown: not a text" },
+                { "{\"text\":\"x\"}", "unknown: not a string" },
                 { "[]", "unknown: empty" },
                 { "null", "unknown: empty" },
                 { "\"\"", "unknown: empty" },
@@ -216,9 +216,9 @@ static void lists_are_texts_or_one_text(void **state UNUSED)
                 { "9007199254740993", "list [\"9007199254740993\"]" },
                 { "[]", "list []" }, /* none of these: an answer */
                 { "[null]", "list []" },
-                { "[\"a\",[\"b\"]]", "unknown: not a list of texts" },
-                { "[{\"a\":1}]", "unknown: not a list of texts" },
-                { "{\"a\":1}", "unknown: not a list of texts" },
+                { "[\"a\",[\"b\"]]", "unknown: not a list of strings" },
+                { "[{\"a\":1}]", "unknown: not a list of strings" },
+                { "{\"a\":1}", "unknown: not a list of strings" },
                 { "null", "unknown: empty" },
                 { "\"\"", "unknown: empty" },
         };
@@ -249,17 +249,17 @@ static void of_several_paths_the_first_that_says_something_counts(void **state U
                 { "{\"v\":null,\"w\":\"  \",\"x\":\"three\"}", "text three" },
                 { "{\"v\":[],\"x\":\"three\"}", "text three" },
                 { "{\"v\":{},\"w\":\"two\"}", "text two" },
-                { "{\"v\":{\"a\":1},\"w\":\"two\"}", "unknown: not a text" },
+                { "{\"v\":{\"a\":1},\"w\":\"two\"}", "unknown: not a string" },
                 { "{\"v\":null,\"w\":\"\"}", "unknown: empty" },
                 { "{\"w\":null}", "unknown: empty" },
-                { "{}", "unknown: not in the message" },
+                { "{}", "unknown: missing from the record" },
         };
         Survey *s = survey_empty();
         (void)survey_place(s, "f", FIELD_TYPE_TEXT, "v|w|x");
         for (size_t i = 0; i < COUNT_OF(cases); i++)
                 assert_text(written(value_of(s, survey_read(s, cases[i].json), "f")), cases[i].expected);
         Response *r = survey_read(s, "{}");
-        assert_text(written(value_of(s, r, "nps")), "unknown: not among the fields of its source");
+        assert_text(written(value_of(s, r, "nps")), "unknown: not mapped in its source");
 }
 
 static void fields_are_read_when_they_are_asked_for(void **state UNUSED)
@@ -479,7 +479,7 @@ static void what_is_known_is_written_and_read_back(void **state UNUSED)
         memset(&back, 0xa5, sizeof(back));
         response_read_fields(json_of(fields.data), &s->fields, arena, &back);
         assert_text(fields_of(&back), WHOLE_FIELDS);
-        assert_text(written(value_of(s, &back, "csat")), "unknown: not in the message");
+        assert_text(written(value_of(s, &back, "csat")), "unknown: missing from the record");
         assert_text(written(value_of(s, &back, "account_team")), "list [\"ben\",\"joe\"]");
         size_t count;
         assert_text(response_folded(&back, FIELD_TERRITORY, &count)[0], "br-s");
@@ -520,9 +520,9 @@ static void stored_fields_follow_the_table_of_today(void **state UNUSED)
         assert_text(written(response_value(&back, FIELD_NPS)), "text 2");
         response_read_fields(json_of("{\"nps\":null,\"comment\":{\"x\":1}}"), &s->fields, arena, &back);
         assert_text(written(response_value(&back, FIELD_NPS)), "unknown: empty");
-        assert_text(written(response_value(&back, FIELD_COMMENT)), "unknown: not a text");
+        assert_text(written(response_value(&back, FIELD_COMMENT)), "unknown: not a string");
         response_read_fields(NULL, &s->fields, arena, &back);
-        assert_text(written(response_value(&back, FIELD_COMMENT)), "unknown: not in the message");
+        assert_text(written(response_value(&back, FIELD_COMMENT)), "unknown: missing from the record");
 }
 
 static void what_is_kept_needs_the_message_no_more(void **state UNUSED)
@@ -550,8 +550,8 @@ static void what_is_kept_needs_the_message_no_more(void **state UNUSED)
         assert_text(r.place.topic, "survey-responses");
         assert_text(r.traceparent, "00-trace-01");
         assert_true(text_equal(response_folded(&r, FIELD_COMMENT, &count)[0], TEXT("schön \"laut\"\0")));
-        assert_text(written(value_of(s, &r, "csat")), "unknown: off its scale");
-        assert_text(written(response_value(&r, FIELD_CES)), "unknown: not among the fields of its source");
+        assert_text(written(value_of(s, &r, "csat")), "unknown: outside its scale");
+        assert_text(written(response_value(&r, FIELD_CES)), "unknown: not mapped in its source");
         assert_int_equal(r.submitted_note, SUBMITTED_GIVEN);
         WallTime submitted = r.submitted;
         response_keep(&r, kept); /* once more does no harm */

@@ -141,14 +141,14 @@ static void a_route_that_names_nobody_falls_to_the_catch_all(void **state UNUSED
         } cases[] = {
                 { "\"territory\":\"FR\"", "territory \\\"FR\\\" has no current row in territories.csv" },
                 { "\"territory\":\"US\"", "territory \\\"US\\\" has no current row in territories.csv" }, /* until June */
-                { "\"territory\":\"UKI\"", "territory UKI belongs to ben, who is not in the roster now" },
-                { "\"annual_value\":1e6", "key_account_manager is not in the message" },
+                { "\"territory\":\"UKI\"", "territory UKI belongs to ben, who is not currently in the roster" },
+                { "\"annual_value\":1e6", "key_account_manager is missing from the record" },
                 { "\"annual_value\":1e6,\"key_account_manager\":\"\"", "key_account_manager is empty" },
-                { "\"annual_value\":1e6,\"key_account_manager\":{\"id\":7}", "key_account_manager is not a text" },
+                { "\"annual_value\":1e6,\"key_account_manager\":{\"id\":7}", "key_account_manager is not a string" },
                 { "\"annual_value\":1e6,\"key_account_manager\":\"ben\"",
-                  "key_account_manager is \\\"ben\\\", who is not in the roster now" },
+                  "key_account_manager is \\\"ben\\\", who is not currently in the roster" },
                 { "\"annual_value\":1e6,\"key_account_manager\":\"a\\u0000\\u202eb\\n\"",
-                  "key_account_manager is \\\"ab\\\", who is not in the roster now" },
+                  "key_account_manager is \\\"ab\\\", who is not currently in the roster" },
         };
         Survey *s = survey_example();
         for (size_t i = 0; i < COUNT_OF(cases); i++) {
@@ -157,7 +157,7 @@ static void a_route_that_names_nobody_falls_to_the_catch_all(void **state UNUSED
                 assert_int_equal(routed.route, 3);
                 assert_true(routed.is_catch_all);
                 assert_text(party_id(routed.owner), "desk");
-                assert_text(trail_says(&routed, "why"), "the catch-all, because the route that matched names nobody");
+                assert_text(trail_says(&routed, "why"), "the catch-all owner, because the matching route names nobody");
                 if (!strstr(routed.trail.data, arena_textf(arena, "\"why\":\"%s\"", cases[i].why).data))
                         fail_msg("%s: %s", cases[i].why, routed.trail.data);
         }
@@ -178,7 +178,7 @@ static void a_fallen_route_still_says_who_is_told_and_informed(void **state UNUS
         routed = route(s, routes, COUNT_OF(routes), "{\"response_id\":1,\"account\":{\"territory\":\"IT\"}}");
         assert_true(routed.is_catch_all);
         assert_false(routed.is_shadow);
-        assert_non_null(strstr(routed.trail.data, "nobody is not in the roster now"));
+        assert_non_null(strstr(routed.trail.data, "nobody is not currently in the roster"));
         assert_text(informed(&routed), "");
 }
 
@@ -188,7 +188,7 @@ static void the_catch_all_owns_even_after_it_has_left(void **state UNUSED)
         static const Written routes[] = { { NULL, ROUTE_OWNER_PARTY, "zoe", NULL, false } };
         Routed routed = route(survey_example(), routes, 1, "{\"response_id\":1}");
         assert_text(party_id(routed.owner), "zoe");
-        assert_text(trail_says(&routed, "why"), "zoe is not in the roster now");
+        assert_text(trail_says(&routed, "why"), "zoe is not currently in the roster");
         assert_false(routed.is_catch_all);
 }
 
@@ -225,13 +225,13 @@ static void who_is_informed_exists_once_and_is_not_the_owner(void **state UNUSED
                               "{\"response_id\":1,\"customer\":{\"id\":\"zoe\"},"
                               "\"account\":{\"team\":[\"joe\",\"ana\",\"ben\",\"desk\",\"Joe\"]}}");
         assert_text(informed(&routed), "desk joe ");
-        assert_non_null(strstr(routed.trail.data, "\"not_informed\":[\"\\\"ben\\\" is not in the roster now\","
-                                                  "\"\\\"Joe\\\" is not in the roster now\","
-                                                  "\"\\\"zoe\\\" is not in the roster now\","
-                                                  "\"\\\"nobody\\\" is not in the roster now\"]"));
+        assert_non_null(strstr(routed.trail.data, "\"not_informed\":[\"\\\"ben\\\" is not currently in the roster\","
+                                                  "\"\\\"Joe\\\" is not currently in the roster\","
+                                                  "\"\\\"zoe\\\" is not currently in the roster\","
+                                                  "\"\\\"nobody\\\" is not currently in the roster\"]"));
         routed = route(s, routes, 1, "{\"response_id\":1,\"account\":{\"team\":\"joe\"}}");
         assert_text(informed(&routed), "desk joe ");
-        assert_non_null(strstr(routed.trail.data, "customer is not in the message"));
+        assert_non_null(strstr(routed.trail.data, "customer is missing from the record"));
 }
 
 /* A message that names a thousand people does not make a thousand recipients, nor a thousand notes. */
@@ -258,7 +258,7 @@ static void a_message_cannot_have_everybody_informed(void **state UNUSED)
         route_resolve(&table, &many, survey_read(s, buffer_text(&b).data), SEVERITY_NORMAL, RECORD_TIME, arena, &routed);
         assert_int_equal(routed.inform_count, INFORM_MAX);
         assert_text(routed.inform[0], "p001");
-        assert_non_null(strstr(routed.trail.data, "935 more: at most 64 are informed"));
+        assert_non_null(strstr(routed.trail.data, "935 more, because at most 64 can be informed"));
         route_resolve(&table, &many, survey_read(s, buffer_text(&strangers).data), SEVERITY_NORMAL, RECORD_TIME, arena, &routed);
         assert_int_equal(routed.inform_count, 0);
         assert_true(routed.trail.len < 10000);

@@ -245,18 +245,18 @@ static void every_rule_is_tried_and_stands_in_the_trail(void **state UNUSED)
         rules_write_trail(&rules, &verdict, r, arena, &w);
         assert_text(buffer_text(&b),
                     "[{\"rule\":\"key-account-at-risk\",\"result\":\"unknown\","
-                    "\"clause\":\"value >= 250000: value is not in the message\",\"decided\":false},"
+                    "\"clause\":\"value >= 250000: value is missing from the record\",\"decided\":false},"
                     "{\"rule\":\"asked-for-a-call\",\"result\":\"unknown\","
-                    "\"clause\":\"contact_me = yes: contact_me is not in the message\",\"decided\":false},"
+                    "\"clause\":\"contact_me = yes: contact_me is missing from the record\",\"decided\":false},"
                     "{\"rule\":\"says-is-leaving\",\"result\":\"no\","
                     "\"clause\":\"comment contains ['cancel', 'lawyer', 'switching to'] (none was "
                     "found)\",\"decided\":false},"
                     "{\"rule\":\"detractor\",\"result\":\"yes\",\"clause\":\"nps <= 6 (nps is 2)\",\"decided\":true},"
                     "{\"rule\":\"dissatisfied\",\"result\":\"unknown\","
-                    "\"clause\":\"csat <= 2: csat is off its scale\",\"decided\":false},"
+                    "\"clause\":\"csat <= 2: csat is outside its scale\",\"decided\":false},"
                     "{\"rule\":\"promoter\",\"result\":\"no\",\"clause\":\"nps >= 9 (nps is 2)\",\"decided\":false},"
                     "{\"rule\":\"leave-me-alone\",\"result\":\"unknown\","
-                    "\"clause\":\"contact_me = no: contact_me is not in the message\",\"decided\":false}]");
+                    "\"clause\":\"contact_me = no: contact_me is missing from the record\",\"decided\":false}]");
 }
 
 static void the_most_rules_there_may_be_are_judged(void **state UNUSED)

@@ -237,7 +237,7 @@ static Text explain_value(const Explanation *e, const Node *node, Truth truth)
         return is_list ? TEXT("no item matches") : TEXT("the value differs");
 }
 
-/* "nps <= 6 (nps is 2)", "csat <= 2: csat is not in the message" */
+/* "nps <= 6 (nps is 2)", "csat <= 2: csat is missing from the record" */
 static void explain_clause(Explanation *e, const Node *node, Truth truth)
 {
         bool is_unknown = truth == TRUTH_UNKNOWN;

@@ -226,7 +226,7 @@ static void zone_look(Fit *fit, Response *r, const FieldPlace *place, Arena *scr
                 return;
 
         Misfit *m = misfit_begin(fit, MISFIT_ZONE,
-                                 arena_textf(scratch, "submitted, at " TEXT_F ", is %g h %s than Kafka's timestamp in %d responses in a row",
+                                 arena_textf(scratch, "submitted (at " TEXT_F ") is %g h %s than Kafka's timestamp in %d consecutive responses",
                                              TEXT_ARG(place->paths[0].text), abs(lag) / 2.0, lag > 0 ? "earlier" : "later", LAG_RUN_MIN));
         must(m != NULL);
         m->since = r->place.record_time;
@@ -245,8 +245,8 @@ static void time_look(Fit *fit, Response *r, const FieldPlace *place, Arena *scr
         fit->memory.seen |= UINT64_C(1) << FIELD_SUBMITTED;
         if (fit_count(fit, FIELD_SUBMITTED, r->submitted_note == SUBMITTED_GIVEN, r->place.record_time))
                 misfit_begin(fit, FIELD_SUBMITTED,
-                             arena_textf(scratch, "submitted is %s, at " TEXT_F, submitted_note_text(r->submitted_note),
-                                         TEXT_ARG(place->paths[0].text)));
+                             arena_textf(scratch, "submitted (at " TEXT_F ") is %s", TEXT_ARG(place->paths[0].text),
+                                         submitted_note_text(r->submitted_note)));
 }
 
 static uint64_t mix(uint64_t hash, uint64_t more)
@@ -280,8 +280,8 @@ static void id_look(Fit *fit, Response *r, const FieldPlace *place, Arena *scrat
         if (fit->id_next > IDS_KNOWN && fit_count(fit, FIELD_ID, is_new, r->place.record_time))
                 misfit_begin(fit, FIELD_ID,
                              arena_textf(scratch,
-                                         "id is the same in consecutive responses, at " TEXT_F
-                                         ": all but the first are treated as duplicates",
+                                         "id (at " TEXT_F ") is the same in consecutive responses, so all but the "
+                                         "first are treated as duplicates",
                                          TEXT_ARG(place->paths[0].text)));
 }
 
@@ -336,7 +336,7 @@ static void share_look(Fit *fit, bool is_unhappy, WallTime at, Arena *scratch)
         if (has_changed && !is_wrong(fit, MISFIT_SHARE))
                 misfit_begin(fit, MISFIT_SHARE,
                              arena_textf(scratch,
-                                         "%u of the last %u responses are dissatisfied, against %u of %u before",
+                                         "%u of the last %u responses are dissatisfied, compared with %u of %u before",
                                          now->unhappy, now->answers, before->unhappy, before->answers));
         if (now->answers < SHARE_WINDOW || (!has_changed && odd >= SURPRISE / 4 && now->answers < SHARE_WINDOW * 4))
                 return;

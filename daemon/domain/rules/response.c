@@ -15,16 +15,16 @@
 static const int64_t FUTURE_MINUTES_MAX = 5; /* clocks that differ, not answers from tomorrow */
 
 static const char *const value_why_texts[WHY_MAX] = {
-        [WHY_ABSENT] = "not in the message",
-        [WHY_NOT_MAPPED] = "not among the fields of its source",
+        [WHY_ABSENT] = "missing from the record",
+        [WHY_NOT_MAPPED] = "not mapped in its source",
         [WHY_NULL] = "empty",
-        [WHY_OFF_SCALE] = "off its scale",
+        [WHY_OFF_SCALE] = "outside its scale",
         [WHY_NOT_A_NUMBER] = "not a number",
-        [WHY_INFINITE] = "too large a number",
+        [WHY_INFINITE] = "a number that is too large",
         [WHY_NOT_A_FLAG] = "neither yes nor no",
-        [WHY_NOT_A_TEXT] = "not a text",
-        [WHY_NOT_A_LIST] = "not a list of texts",
-        [WHY_NO_LABEL] = "none of its labels",
+        [WHY_NOT_A_TEXT] = "not a string",
+        [WHY_NOT_A_LIST] = "not a list of strings",
+        [WHY_NO_LABEL] = "not one of its labels",
         [WHY_TOO_LONG] = "a list of more than 1000 items",
         [WHY_NOBODY] = "a placeholder",
         [WHY_AMBIGUOUS] = "an ambiguous number (decimal or thousands separator?)",

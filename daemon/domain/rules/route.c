@@ -33,7 +33,7 @@ static Party party_owner(const Router *router, Text id, Text *ret_why)
         Party owner = roster_owner(router->roster, id, router->at);
         *ret_why = party_is_somebody(owner)
                            ? TEXT("named by the route")
-                           : arena_textf(router->arena, TEXT_F " is not in the roster now", TEXT_ARG(id));
+                           : arena_textf(router->arena, TEXT_F " is not currently in the roster", TEXT_ARG(id));
         return owner;
 }
 
@@ -50,7 +50,7 @@ static Party territory_owner(const Router *router, Text *ret_why)
                                        TEXT_ARG(foreign(router, territory)));
         else
                 *ret_why = arena_join(router->arena, TEXT("territory "), row->pattern, TEXT(" belongs to "), row->owner,
-                                      party_is_somebody(owner) ? TEXT("") : TEXT(", who is not in the roster now"));
+                                      party_is_somebody(owner) ? TEXT("") : TEXT(", who is not currently in the roster"));
         return owner;
 }
 
@@ -63,9 +63,9 @@ static Party field_owner(const Router *router, FieldId field, Text *ret_why)
                               : (Party){ 0 };
         if (!id.data)
                 *ret_why = arena_textf(router->arena, TEXT_F " is %s", TEXT_ARG(name),
-                                       value->type == VALUE_UNKNOWN ? value_why_text(value->why) : "not a text");
+                                       value->type == VALUE_UNKNOWN ? value_why_text(value->why) : "not a string");
         else if (!party_is_somebody(owner))
-                *ret_why = arena_textf(router->arena, TEXT_F " is \"" TEXT_F "\", who is not in the roster now",
+                *ret_why = arena_textf(router->arena, TEXT_F " is \"" TEXT_F "\", who is not currently in the roster",
                                        TEXT_ARG(name), TEXT_ARG(foreign(router, id)));
         else
                 *ret_why = arena_join(router->arena, TEXT("named by "), name);
@@ -147,7 +147,7 @@ static void inform_add(Router *router, Text id, Routed *ret)
         else if (is_there)
                 ret->inform[ret->inform_count++] = found;
         else
-                not_informed(router, arena_textf(router->arena, "\"" TEXT_F "\" is not in the roster now",
+                not_informed(router, arena_textf(router->arena, "\"" TEXT_F "\" is not currently in the roster",
                                                  TEXT_ARG(foreign(router, id))));
 }
 
@@ -179,7 +179,7 @@ static void inform_resolve(Router *router, const Route *route, Routed *ret)
                         inform_add(router, to->name, ret);
         }
         if (router->left_out > 0)
-                not_informed(router, arena_textf(router->arena, "%zu more: at most %d are informed", router->left_out,
+                not_informed(router, arena_textf(router->arena, "%zu more, because at most %d can be informed", router->left_out,
                                                  INFORM_MAX));
         if (router->not_informed > 0)
                 json_close(&router->trail, ']');
@@ -216,7 +216,7 @@ static void owner_resolve(Router *router, size_t matched, Routed *ret)
                 ret->owner = is_last ? catch_all_owner(router, &why) : route_owner(router, &table->routes[ret->route], &why);
                 ret->is_catch_all = is_last && ret->route != matched;
                 route_close(router, ret->owner,
-                            ret->is_catch_all ? TEXT("the catch-all, because the route that matched names nobody") : why);
+                            ret->is_catch_all ? TEXT("the catch-all owner, because the matching route names nobody") : why);
                 if (party_is_somebody(ret->owner))
                         return;
                 json_close(&router->trail, '}');

@@ -282,7 +282,7 @@ static void replay_advise(const Diagnoser *x, const Source *source, const Place 
 }
 
 /* Lists the response's scores in parentheses, as in " (nps = 9)". With are_missing, lists the unreadable scores
- * instead, as in " (nps: not in the message at answers.nps)". */
+ * instead, as in " (nps: missing from the record at answers.nps)". */
 static const char *scores_text(const Diagnoser *x, Response *r, bool are_missing)
 {
         Buffer b = buffer_in(x->arena);

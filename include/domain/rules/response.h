@@ -34,7 +34,7 @@ typedef enum ValueWhy {
         WHY_MAX,
 } ValueWhy;
 
-const char *value_why_text(ValueWhy why); /* "not in the message", "off its scale", ...: what the field is */
+const char *value_why_text(ValueWhy why); /* "missing from the record", "outside its scale", ...: what the field is */
 
 enum {
         LIST_ITEMS_MAX = 1000,
@@ -175,9 +175,9 @@ const Text *response_folded(Response *r, FieldId field, size_t *ret_count);
 const void *response_recall(const Response *r, const void *key);
 void response_remember(Response *r, const void *key, const void *value);
 
-/* Why a field is unknown, with its paths: "not in the message at customer.id". */
+/* Why a field is unknown, with its paths: "missing from the record at customer.id". */
 Text response_explain_unknown(Response *r, FieldId field, Arena *arena);
-/* Of a field that is not in the message: the keys that are (path_near()); else absent. Not once it is kept. */
+/* Of a field that is missing from the record: the keys that are (path_near()); else absent. Not once it is kept. */
 Text response_near(Response *r, FieldId field, Arena *arena);
 
 /* What to change in the mapping of a field that is unreadable or ambiguous. Not once it is kept. */

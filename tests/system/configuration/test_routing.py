@@ -58,7 +58,7 @@ def test_each_level_decides_and_explains_untidy_records(env: Env):
         (["tier in ['größe'] and tags in ['vip']"], {"tier": " GRÖSSE", "tags": ["a", "VIP"]}, none, call),
         (["nps <= 6 and tier != 'staff'"], {"tier": "Staff"}, call, none),
         (["customer = 'C' or id = 'R' or tier matches /^gold$/"], {"tier": "Gold"}, none, none),
-        (["nps <= 6 and comment not contains 'test'"], {}, "cannot be decided at comment not contains 'test': comment is not in", call),
+        (["nps <= 6 and comment not contains 'test'"], {}, "cannot be decided at comment not contains 'test': comment is missing", call),
         (["nps <= 6 and territory != 'Internal'"], {"territory": ""}, "cannot be decided at territory != 'Internal': territory is empty", call),
         (["nps <= 6 and not (tags contains 'x' or comment matches /x/ or threatens_to_leave)"], {}, none, call),
         (["nps <= 6 and value > 5"], {}, "cannot be decided at value > 5", "cannot be decided at value > 5"),

@@ -143,7 +143,7 @@ def test_a_hint_is_listed_and_leaves_the_daemon_healthy(env: Env):
     code, text = site.run("status", "--check")
     assert code == 0 and site.daemon.metric("closedloop_healthy") == 1 and site.daemon.metric("closedloop_problems") == 0, text
     assert site.daemon.metric("closedloop_hints", 'hint="field_absent"') == 1 and "HINT" in site.run("status")[1]
-    [note] = eventually(lambda: site.notes("territory is not in the message"), "the summary names it")
+    [note] = eventually(lambda: site.notes("territory is missing from the record"), "the summary names it")
     assert json.loads(note)["data"]["text"].startswith('a mapped field is missing from recent responses, source "survey"\n')
     site.produce([response("back")])
     eventually(lambda: not troubles(site, "hints"), "it no longer applies")

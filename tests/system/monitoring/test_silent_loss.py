@@ -94,8 +94,8 @@ def test_damage_to_a_part_is_reported_and_a_dismissal_hides_no_later_one(env: En
     for prefix, damage, *words in (
             ("a", renamed("nps", "nps_score"), "10 of 40 dissatisfied", "30 of 120 records", '"nps_score" looks like a score', "--repair"),
             ("b", renamed("nps", "nps_score"), "10 of 40 dissatisfied"),
-            ("c", lambda r: r.update(nps=r["nps"] * 10 + 5), "nps is off its scale", "from 0 to 100"),
-            ("e", renamed("id", "responseId"), "30 of 120 records are unreadable", "id is not in the message")):
+            ("c", lambda r: r.update(nps=r["nps"] * 10 + 5), "nps is outside its scale", "from 0 to 100"),
+            ("e", renamed("id", "responseId"), "30 of 120 records are unreadable", "id is missing from the record")):
         site.send(batch(prefix, damage))
         site.reported(*words)
     site.send(batch("g", renamed("nps", "nps_score"), every=10))
@@ -108,7 +108,7 @@ def test_a_missing_text_or_customer_id_loses_nobody_or_is_reported(env: Env, lev
     for number, (key, damage) in enumerate((("plan", lambda r: r.pop("plan")), ("customer", renamed("customer", "customerId"))), 1):
         site.send(batch(key, damage))
         if level == "0.5":
-            site.reported("10 of 40 dissatisfied", f"{key} is not in the message")
+            site.reported("10 of 40 dissatisfied", f"{key} is missing from the record")
         else:
             assert len(site.daemon.ctl("cases", "--limit", 100)) == 40 * number
             site.is_quiet()

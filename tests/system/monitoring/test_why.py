@@ -52,7 +52,7 @@ def test_responses_without_a_case_are_found_and_explained(env: Env):
                   ["--customer", "Zoe"], ["--response", "r-zoë"], ["020 7946 0000"],
                   ["Z. Content <zoë@example.org>"], ["mailto:zoë@example.org"]):
         assert first_line(daemon, *words) == "Zoë Content: no rule requires a call (nps = 7)", words
-    assert "none of the scores that the rules use could be read (nps: not in the message at answers.nps" in first_line(daemon, "Sam")
+    assert "none of the scores that the rules use could be read (nps: missing from the record at answers.nps" in first_line(daemon, "Sam")
     assert first_line(daemon, 4711, code=66) == "there is no case 4711; for a customer ID, use --customer 4711"
     assert 'unexpected argument "Content"; a value with spaces needs quotes' in first_line(daemon, "Zoë", "Content", code=64)
     assert "cannot be read: no id" in first_line(daemon, "uli@example.org")
