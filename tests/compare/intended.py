@@ -648,3 +648,39 @@ def address_from_the_customer_id(difference):
     responses = responses_of(difference)
     return any("@" in str(each.get("customer")) and "@" not in str(each.get("email")) for each in responses) and (
         difference.record["record"] == "explanation" or "@" in str(difference.after))
+
+
+# ---- The case page
+
+@intended()
+def case_page_choices(difference):
+    """The data of a case page says which forms come first. A unit's review, which never offered a call, no longer claims to take one."""
+    if difference.record["record"] != "page":
+        return False
+    if difference.path == "data.takes_calls":
+        return difference.new["data"].get("unit") is not None
+    return difference.before == ABSENT and difference.path.startswith(("data.choices.", "data.forms.mark."))
+
+
+def has_repeated_notice(story):
+    return any(entry["kind"] == "repeated" for entry in story)
+
+
+@intended()
+def repeated_notices_are_folded(difference):
+    """Repeated notices are one entry of a page's history, and timer events do not count towards its limit."""
+    if difference.record["record"] != "page" or not re.match(r"data\.(story\.|is_shortened$)", difference.path):
+        return False
+    return has_repeated_notice(difference.new["data"]["story"]) or difference.old["data"]["is_shortened"]
+
+
+@intended()
+def one_row_for_a_case(difference):
+    """A page counts the cases that are left to do, not their items. The next one comes with its other work, and is offered once."""
+    if difference.record["record"] != "page":
+        return False
+    if difference.path == "data.due_count":
+        return difference.after < difference.before
+    if difference.path == "data.seen":
+        return len(difference.new["data"]["seen"]) < len(difference.old["data"]["seen"])
+    return difference.before == ABSENT and difference.path.startswith("data.next.other_work.")
