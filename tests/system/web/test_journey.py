@@ -300,7 +300,7 @@ def the_programme_manager_reads_this_months_billing_complaints(week: Week) -> No
     text = week.browser("follow", "Billing")
     expected = [case for case in week.cases if case.number % 7 == 0 and case.response["submitted_at"][:7] == f"{week.now:%Y-%m}"]
     assert text.count(BILLING.strip()) == len(expected) > 0 and not any(case.name in text for case in expected)
-    week.task_done(clicks=4)      # one opens the period menu
+    week.task_done(clicks=5)      # one opens the site menu, and one the period menu
 
 
 def test_a_teams_week(env: Env) -> None:

@@ -25,7 +25,7 @@ def test_a_case_reader_reads_every_case_and_changes_none(env: Env) -> None:
         assert [box.value[0] for box in listed.controls("case")] == (["2"] if who == "mia" else [])
         page = listed.follow("Norma")
         assert all(text in page.text for text in ("noisy", "+1 555 0100", "She wants a refund", "Refund the fee", "History"))
-    assert not any(form.is_post for form in page.forms)
+        assert not any(form.is_post for form in page.forms)
         for fields in ({"result": "recovered", "cause": "billing"}, {"result": "not-mine", "to": "dan"}, {"result": "kept-3"},
                        {"result": "undo", "event": "3"}, {"result": "note", "note": "x"}):
             assert Page(page.url, [*fields.items(), ("sequence", "3")]).status in (409, 422), fields
