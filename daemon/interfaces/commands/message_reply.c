@@ -483,7 +483,7 @@ static void on_reported(Request *q)
         const Language *language = language_find(r->person->language);
         r->is_put_off = is_temporary(q);
         r->is_refused = q->error != 0;
-        const char *title = phrase(language, r->is_refused ? PHRASE("Nothing was recorded") : PHRASE("Your report was saved"));
+        const char *title = phrase(language, r->is_refused ? PHRASE("Nothing was recorded") : PHRASE("Your reply was saved"));
         r->said = arena_textf(r->arena, "%s (#%lld)\n%s", title, (long long)r->case_number,
                               phrase(language, PHRASE("The case is now assigned to someone else."))).data;
         r->done(r);

@@ -53,7 +53,7 @@ def test_a_former_owners_call_counts_after_an_absence(env):
     office.case_moves_to_ben()
     office.reply(office.alert, "I spoke to them. She wants a refund.")
     assert office.case()["state"] == "contacted" and office.acts("ana") == [("contact", "She wants a refund.")]
-    assert office.mail(ANA, "assigned to someone else")["Subject"] == "Your report was saved (#1)"
+    assert office.mail(ANA, "assigned to someone else")["Subject"] == "Your reply was saved (#1)"
     office.mail(BEN, "Ana Lima")
 
 
