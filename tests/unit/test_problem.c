@@ -257,6 +257,14 @@ static void subject_expect_whole_and_short(const ProblemType *type, bool is_over
         expect_in(note, detail.data);
 }
 
+static void a_detail_of_several_lines_does_not_replace_the_subject(void **state UNUSED)
+{
+        const ProblemRow row = problem_row(NOTICE_PART_KEPT, NULL, TEXT_NONE, TEXT("first error\nsecond error"));
+        const Text note = problem_message(&row, false, stage.arena);
+        assert_true(text_starts(note, TEXT("the configuration was partly rejected\n")));
+        expect_in(note, ":\nfirst error\nsecond error\n");
+}
+
 static void every_problem_has_a_short_subject(void **state UNUSED)
 {
         for (const ProblemType *type = PROBLEM_TYPES; type->name; type++) {
@@ -302,6 +310,7 @@ int main(void)
                 TEST(a_worse_problem_of_the_same_part_does_not_resolve_one),
                 TEST(a_summary_counts_and_lists_its_hints),
                 TEST(every_problem_has_a_short_subject),
+                TEST(a_detail_of_several_lines_does_not_replace_the_subject),
                 TEST(hints_are_one_summary_a_week_and_are_not_repeated),
                 TEST(short_problems_pauses_and_restarts_are_no_news),
         };

@@ -57,8 +57,7 @@ extern const ProblemType PROBLEM_TYPES[]; /* ends with an entry whose name is NU
 const ProblemType *problem_type(NoticeId notice); /* The notice must be in problem_tbl.h, which tests/lint/notices checks. */
 const ProblemType *problem_type_named(Text name); /* NULL for a name that only another release knows */
 
-/* Builds a problem's row. `kind` says what the subject is, such as "channel", and is NULL if there is no subject. If
- * the detail has several lines, the first replaces the notice's subject in notifications. */
+/* Builds a problem's row. `kind` says what the subject is, such as "channel", and is NULL if there is no subject. */
 ProblemRow problem_row(NoticeId notice, const char *kind, Text subject, Text detail);
 /* Returns the text for the operators: the problem with its cause and remedy or, if is_over, "resolved: " and the
  * problem. */

@@ -52,13 +52,15 @@ ProblemRow problem_row(NoticeId notice, const char *kind, Text subject, Text det
                              .detail = text_trim(detail) };
 }
 
-/* Returns what has happened, and sets *ret_detail to the rest. A detail of several lines says it in its first line. */
+/* Returns what has happened, and sets *ret_detail to the rest. A list of missing fields says it in its first line. */
 static Text problem_headline(const ProblemRow *row, Text *ret_detail)
 {
+        const NoticeId notice = problem_type_named(row->name)->notice;
+        const bool is_about_fields = notice == NOTICE_FIELD_MISSING || notice == NOTICE_FIELD_ABSENT;
         Text rest = row->detail, first;
-        const bool has_headline = text_split(&rest, '\n', &first) && rest.data;
+        const bool has_headline = is_about_fields && text_split(&rest, '\n', &first) && rest.data;
         *ret_detail = has_headline ? rest : row->detail;
-        return has_headline ? first : text_from(notice_row(problem_type_named(row->name)->notice)->subject);
+        return has_headline ? first : text_from(notice_row(notice)->subject);
 }
 
 /* Returns `, channel "mail"`, or an empty text for a problem without a subject. */
@@ -75,7 +77,8 @@ static Text problem_description(const ProblemRow *row, Arena *arena)
         const Text statement = arena_join(arena, problem_headline(row, &detail), problem_place(row, arena));
         if (detail.len == 0)
                 return statement;
-        return arena_join(arena, statement, detail.len < row->detail.len ? TEXT(":\n") : TEXT(": "), detail);
+        const bool has_lines = memchr(detail.data, '\n', detail.len) != NULL;
+        return arena_join(arena, statement, has_lines ? TEXT(":\n") : TEXT(": "), detail);
 }
 
 /* Returns a note for the operators: a short subject line, then the whole description if it says more. */
