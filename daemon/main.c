@@ -23,7 +23,7 @@ typedef struct Mode {
         bool takes_file;  /* The option has an argument. */
         LoadPurpose purpose;
         int (*run)(Invocation *invocation); /* It returns the exit code. */
-        const char *usage;                  /* NULL: --help does not list the mode. */
+        const char *usage, *about;          /* NULL: --help does not list the mode. */
         const struct Mode *offline;         /* What --offline turns it into; NULL: the option is not allowed. */
 } Mode;
 
@@ -38,50 +38,65 @@ static int help_mode(Invocation *invocation);
 static const Mode CHECK_OFFLINE = {
         .purpose = LOAD_TO_CHECK_OFFLINE,
         .run = offline_check_checkout,
-        .usage = "-t --offline [-c DIR]         check without secrets, database or network, for example in CI",
+        .usage = "-t --offline [-c DIR]",
+        .about = "check without secrets, database or network, for example in CI",
 };
 
 /* The first mode is the default. The options, the usage and the dispatch all come from this table. */
 static const Mode MODES[] = {
-        { .purpose = LOAD_TO_START, .run = service_mode, .usage = "[-c FILE]      run the daemon (default FILE: " DEFAULT_CONFIG ")" },
+        { .purpose = LOAD_TO_START,
+          .run = service_mode,
+          .usage = "[-c FILE]",
+          .about = "run the daemon" },
         { .letter = 't',
           .purpose = LOAD_TO_CHECK,
           .run = offline_check_config,
-          .usage = "-t [-c FILE]   check the configuration and run its scenario tests; errors go to stderr",
+          .usage = "-t [-c FILE]",
+          .about = "check the configuration and run its scenario tests",
           .offline = &CHECK_OFFLINE },
         { .letter = 'T',
           .purpose = LOAD_TO_PRINT,
           .run = offline_print_config,
-          .usage = "-T [-c FILE]   print the effective configuration with secrets masked" },
-        { .letter = 'V', .name = "version", .run = version_mode, .usage = "-V             print the version" },
+          .usage = "-T [-c FILE]",
+          .about = "print the effective configuration with secrets masked" },
+        { .letter = 'V', .name = "version", .run = version_mode, .usage = "-V", .about = "print the version" },
         { .name = "verify",
           .takes_file = true,
           .run = offline_verify_backup,
-          .usage = "--verify BACKUP               check the integrity of a backup" },
+          .usage = "--verify BACKUP",
+          .about = "check the integrity of a backup" },
         { .name = "restore",
           .takes_file = true,
           .purpose = LOAD_TO_RECOVER,
           .run = offline_restore_backup,
-          .usage = "[-c FILE] --restore BACKUP    replace the database with a backup" },
+          .usage = "[-c FILE] --restore BACKUP",
+          .about = "replace the database with a backup" },
         { .name = "forget",
           .takes_file = true,
           .purpose = LOAD_TO_RECOVER,
           .run = offline_repeat_erasures,
-          .usage = "[-c FILE] --forget LIST       reapply the erasures in LIST at the next start" },
+          .usage = "[-c FILE] --forget LIST",
+          .about = "reapply the erasures in LIST at the next start" },
         { .name = "stories", .takes_file = true, .run = offline_run_scenarios },
         { .letter = 'h', .name = "help", .run = help_mode },
 };
 
 /* ---- arguments -------------------------------------------------------------------------------------------------- */
 
+static void mode_print(FILE *to, const char *prefix, const Mode *mode)
+{
+        fprintf(to, "%6s closedloopd %s\n           %s\n", prefix, mode->usage, mode->about);
+}
+
 static void usage_print(FILE *to)
 {
         for (size_t i = 0; i < COUNT_OF(MODES); i++) {
                 if (MODES[i].usage)
-                        fprintf(to, "%s closedloopd %s\n", i == 0 ? "usage:" : "      ", MODES[i].usage);
+                        mode_print(to, i == 0 ? "usage:" : "", &MODES[i]);
                 if (MODES[i].offline)
-                        fprintf(to, "       closedloopd %s\n", MODES[i].offline->usage);
+                        mode_print(to, "", MODES[i].offline);
         }
+        fputs("\nThe default configuration file is " DEFAULT_CONFIG ".\n", to);
 }
 
 /* Returns what getopt_long() returns for the mode: its letter, or else a number that is no character. */

@@ -346,8 +346,9 @@ static void on_automatic_audit_done(void *userdata)
         const AuditReport *report = &w->request.report;
         const MonoTime now = clock_mono();
         const Span rest = { MAX_OF(w->backoff.us, mono_since(now, w->started_at).us * 100) };
-        notice_log(NOTICE_AUDIT_DONE, ABOUT_NOTHING, "records checked: %zu, missing: %lld%s", report->records,
-                   (long long)report->outcomes[AUDIT_MISSING], report->is_incomplete ? "; incomplete" : "");
+        notice_log(NOTICE_AUDIT_DONE, ABOUT_NOTHING, "%zu record%s checked, %lld missing%s", report->records,
+                   report->records == 1 ? "" : "s", (long long)report->outcomes[AUDIT_MISSING],
+                   report->is_incomplete ? "; incomplete" : "");
         w->retry_at = report->is_incomplete ? mono_add(now, w->backoff) : now;
         w->recheck_at = mono_add(now, rest);
         w->backoff.us = MIN_OF(w->backoff.us * 2, BACKOFF_MAX.us);

@@ -288,7 +288,7 @@ static void holiday_problems_add(const Config *config, Problems *list)
                 if (wall_before(file->is_last ? soon : now, file->ends_at))
                         continue;
                 const Text detail = arena_textf(list->arena, "%s has %s", file->name.data,
-                                                wall_before(now, file->ends_at) ? "its last holiday within 30 days"
+                                                wall_before(now, file->ends_at) ? "no holidays beyond the next 30 days"
                                                                                 : "no future holidays");
                 HealthProblem *p = problems_add(list, NOTICE_HOLIDAYS_END, "the configuration", detail, WALL_NONE);
                 p->kind = "entry";

@@ -314,7 +314,7 @@ void service_notify(Service *s, const char *state)
         buffer_putf(&b, " open, %lld overdue; ", (long long)s->overview.counts.overdue);
         buffer_put_count(&b, (int64_t)channels_load(s->channels).count, "message");
         const char *store = committer_trouble(s->committer, NULL);
-        buffer_putf(&b, " pending%s%s%s", s->clock.doubt.is_open ? "; CLOCK IN DOUBT, escalations are held" : "",
+        buffer_putf(&b, " pending%s%s%s", s->clock.doubt.is_open ? "; CLOCK MAY BE WRONG, escalations are held" : "",
                     store[0] ? "; DATABASE: " : "", store);
         uint64_t words = text_hash(buffer_text(&b));
         if (words != s->notified)

@@ -410,7 +410,7 @@ def reopening_follows_the_rules_of_a_new_case(difference):
     if added.get("kind") != "reopened":
         return False
     details = (row["detail"] for row in rows_of(difference, "case_event") if row["case_number"] == added["case"] and row["sequence"] > 1)
-    return any(re.search("has a day off and less than least_notice|of those in ", detail) for detail in details)
+    return any(re.search("has a day off and would have less than least_notice|of those in ", detail) for detail in details)
 
 
 @intended(diverges=True)

@@ -898,7 +898,7 @@ static void a_partition_that_stands_still_is_noticed_and_the_client_made_anew(vo
         until(b, (progress_watch(b->intake), b->health == KAFKA_STUCK));
         assert_non_null(
                 strstr(b->health_text,
-                       "partition 0 of topic \"answers\": no records arrive at offset 5, though the log ends at 9"));
+                       "partition 0 of topic \"answers\": no records are arriving at offset 5, though the log ends at 9"));
         const rd_kafka_t *old = b->intake->consumer;
         until(b, (progress_watch(b->intake), b->intake->consumer != old));
         assert_int_equal(b->seen_count, 5);

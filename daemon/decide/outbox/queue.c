@@ -105,7 +105,7 @@ static int undeliverable_message_store(Txn *tx, Delivery *row)
                 return private_message_drop_and_report(tx, row);
 
         row->channel = TEXT("");
-        row->detail = TEXT("no channel works for this recipient");
+        row->detail = TEXT("the recipient has no working channel");
         delivery_end(row, DELIVERY_FAILED, tx->now);
         int r = store_delivery_add(tx->store, row);
         if (r <= 0)

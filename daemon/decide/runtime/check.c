@@ -22,7 +22,7 @@ static void check_done(void *userdata)
                            "skipped because the database is too large; closedloopctl backup checks each backup "
                            "instead");
         else
-                notice_log(NOTICE_STORE_CHECKED, ABOUT_NOTHING, "%d tables passed the check", m->check.checked);
+                notice_log(NOTICE_STORE_CHECKED, ABOUT_NOTHING, "%d tables are intact", m->check.checked);
 }
 
 void maintenance_tick(Maintenance *m)

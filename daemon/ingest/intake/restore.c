@@ -121,7 +121,7 @@ static int restore_detect_and_record(Txn *tx, RestoreWatch *w)
         r = sync_on_restore(tx);
         if (r < 0)
                 return r;
-        return outbox_notify_operators(tx, arena_join(tx->arena, TEXT("the database was restored\n"),
+        return outbox_notify_operators(tx, arena_join(tx->arena, TEXT("database restore detected\n"),
                                                       restore_text(tx->config, &w->found, tx->arena)));
 }
 

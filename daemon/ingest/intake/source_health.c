@@ -147,7 +147,7 @@ static void conflict_report(Feed *f, const Source *source, const Duplicate *d)
         SourceHealth *h = health_of(f, source);
         const Text id = text_is_word(d->id, "-_./:") ? text_cut(d->id, 100) : TEXT("...");
         (void)snprintf(h->conflict, sizeof(h->conflict),
-                       "id \"" TEXT_F
+                       "ID \"" TEXT_F
                        "\" at partition %d, offset %lld, was used by another customer at partition %d, offset %lld",
                        TEXT_ARG(id), d->place.partition, (long long)d->place.offset, d->first.partition,
                        (long long)d->first.offset);
@@ -226,7 +226,7 @@ static void state_load(Store *store, const Source *source, SourceHealth *h, Fit 
         h->seen = (int)state_integer(state, "seen");
         h->is_reported = has_mostly_dead_letters(h);
         (void)snprintf(h->reason, sizeof(h->reason), TEXT_F, TEXT_ARG(reason));
-        (void)snprintf(h->conflict, sizeof(h->conflict), "the id " TEXT_F, TEXT_ARG(conflict));
+        (void)snprintf(h->conflict, sizeof(h->conflict), "the ID " TEXT_F, TEXT_ARG(conflict));
         if (state_integer(state, "id_mapping") == id_mapping_hash(source))
                 h->conflict_at.us = state_integer(state, "conflict_at");
         if (!json_get(state, TEXT("mapping")) &&

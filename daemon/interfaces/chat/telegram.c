@@ -295,7 +295,7 @@ static bool answer_read(ChatAnswer *a, const JsonValue *update)
 static void number_say(ChatAnswer *a)
 {
         answer_say(a,
-                   arena_textf(a->arena, "Your number here is %lld: the \"to\" of your channel.", (long long)a->chat),
+                   arena_textf(a->arena, "Your chat ID is %lld. Use it as \"to\" in your channel.", (long long)a->chat),
                    false);
 }
 

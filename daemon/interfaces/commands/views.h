@@ -8,7 +8,7 @@
 
 #define MODE "{?drill} [DRILL]{/}{?mode!=live} ({mode}){/}{?silence} (silence {silence}){/}"
 #define TIME_LINE(label, name) "{?" name "}  " label " {" name ":time}\n{/}"
-#define PAGE "{*page}({first} to {last} of {all}, counted from the newest{?has_older}; --skip {last} for older ones{/})\n{/}"
+#define PAGE "{*page}({first} to {last} of {all}, counted from the newest{?has_older}; use --skip {last} for older ones{/})\n{/}"
 
 #define CASE_LINE \
         "{number:>6} {?unresolved}UNRESOLVED{;}{?overdue}OVERDUE   {;}{state:10}{/}{/} {severity:8} {owner:person=10} {window_ends_at:time} " \
@@ -84,13 +84,13 @@
 
 static const char CASES[] =
         "{?data}  case state      severity {<person=10}owner{/} deadline                customer\n"
-        "{*data}" CASE_LINE "{/}{?about.is_cut}(the first {data:count}; --limit N for more)\n{/}"
+        "{*data}" CASE_LINE "{/}{?about.is_cut}(showing the first {data:count}; use --limit N for more)\n{/}"
         "{;}no matching cases\n{/}";
 
 static const char ACCOUNTS[] =
         "{?data}        value       kept    at risk       lost  open  overdue  cases  status   account\n"
         "{*data}{value:>13}{kept:>11}{at_risk:>11}{lost:>11}{open:>6}{overdue:>9}{case_count:>7}  {status:7}  {account:log}\n{/}"
-        "{?about.is_cut}(the first {data:count}; --limit N for more)\n{/}{;}no cases have an account\n{/}";
+        "{?about.is_cut}(showing the first {data:count}; use --limit N for more)\n{/}{;}no cases have an account\n{/}";
 
 static const char ACCOUNT[] =
         "{*data}{account:log}{?value}: {value}{?currency} {currency}{/}{/}{?status}, {status}{/}\n"
@@ -99,8 +99,8 @@ static const char ACCOUNT[] =
         "{?people}\nperson                           cases  open\n"
         "{*people}{<32}{customer_name|customer:name=31}{/}{case_count:>6}{open:>6}\n{/}{/}"
         "\n  case state      severity {<person=10}owner{/} deadline                customer\n{*cases}" CASE_LINE "{/}"
-        "{?is_cut}(the first {cases:count}; --limit N for more)\n{/}"
-        "{?commitments}\n  case {<person=10}keeper{/} due                     commitment\n"
+        "{?is_cut}(showing the first {cases:count}; use --limit N for more)\n{/}"
+        "{?commitments}\n  case {<person=10}assignee{/} due                     commitment\n"
         "{*commitments}{case:>6} {who:person=10} {due:time} {?overdue}OVERDUE {/}{~8}{what:log}{/}\n{/}{/}{/}";
 
 static const char QUEUE[] =
@@ -169,7 +169,7 @@ static const char WHEN[] =
         "{*silence}  {~}held by silence {number} of {author:person} until {until:time}: {reason:log}{/}\n{/}"
         "{?hands_over_at}  the case may be reassigned at {hands_over_at:time}; later steps are not shown\n{/}"
         "{?queued}  already queued\n{*queued}" STEP_LINE "{/}{/}"
-        "{?steps}  each step waits for the recipient's working hours, unless marked any time\n"
+        "{?steps}  steps wait for the recipient's working hours unless marked \"any time\"\n"
         "{*steps}" STEP_LINE "{/}"
         "{;}  nothing{?queued} else{/}"
         " is scheduled{?state=closed}: the case is closed{/}{?state=contacted}: the customer has been reached{/}"
@@ -186,7 +186,7 @@ static const char EXPLAIN[] =
                 "{?what=told}the owner was notified{/}{?what=rung}{after}: {message}{/}{?what=notice}minimum notice ends: {after}{/}"
                 "{?what=paused}the escalation pause ends{/}{?what=reached}the customer was reached{/}{?what=now}now{/}{/}\n{/}"
         "{?is_cut}  (further days are not shown)\n{/}"
-        "This uses the current hours and holidays. closedloopctl when {case} shows the schedule.\n{/}";
+        "This uses the current hours and holidays.\nTo see the schedule, run closedloopctl when {case}.\n{/}";
 
 static const char PEOPLE[] =
         "{*data}id           name                 email                      manager\n"
@@ -221,7 +221,7 @@ static const char WHY[] =
         "{?advice}  {~}{advice}{/}\n{/}{?command}  {command}\n{/}{/}"
         "{?reasons}\n{;}{?trouble}No case was found, and Kafka could not be searched completely."
         "{;}No such response was found, either in a case or in the Kafka records searched.{/}\n"
-        "  Try another spelling or an earlier --since. closedloopctl status shows rejected\n  webhooks and lost records. If there are none, check the survey platform.\n\n{/}"
+        "  Try another spelling or an earlier --since. closedloopctl status shows\n  rejected webhooks and lost records. Otherwise, check the survey platform.\n\n{/}"
         "{?unmapped}The match is in a field that the source does not map as name, email or phone.\n{/}"
         "{?case}{*case}case {number}: opened by rule {rule}, policy {policy.name} version {policy.version}, "
         "owner {owner:person}\n{/}{?choice}  first owner: {~}{choice:prose}{/}\n{/}" LINKED_LINES
@@ -250,7 +250,7 @@ static const char WHY[] =
         "{?by_response}{*judged_today}{?reason}{;}" EXPLAINED "{/}{/}{/}{/}"
         "{?since_given=yes,no}{~0}{?in_kafka|trouble}{;}Nothing was found in Kafka. {/}{?more}{more} more not shown. {/}"
         "{?trouble}{?looked_through}" LOOKED_THROUGH ". {/}The Kafka search is incomplete: {trouble}"
-        "{;}" LOOKED_THROUGH "{/}{/}\n{/}{/}{/}";
+        "{;}" LOOKED_THROUGH ".{/}{/}\n{/}{/}{/}";
 
 /* ---- acts ------------------------------------------------------------------------------------------------------- */
 
@@ -446,7 +446,7 @@ static const char FORGET[] =
         "{;}Nothing was found for {customer:log}, so nothing was erased. The request was recorded{/}"
         ": {at:time}, requested by {by:log}.{/}{/}\n" FORGOTTEN_BEFORE SHARED_ID
         "{?is_in_files}{~0}NOT FINISHED: a backup is running, or the database is not writable. The erasure will finish automatically. Keep this report, and repeat the command to confirm.{/}\n{/}"
-        "{?cases|beside|dead_letters}\nErased here\n{;}{?only_planned}\nNothing is stored under this ID.\n{/}{/}"
+        "{?cases|beside|dead_letters}\n{?only_planned}Would be erased{;}Erased{/} here\n{;}{?only_planned}\nNothing is stored under this ID.\n{/}{/}"
         "{?cases}  cases         {~}{*cases}number {case.number}{?case.is_anonymous} with ID {case.id}{/}"
         "{?case.state!=closed} ({case.state} until now){/}{,}{/}: "
         "the customer's identity{/}\n"
@@ -523,7 +523,7 @@ static const char AUDIT[] =
         "{;}{?first_offset>0}: Kafka has deleted all records{;} is empty{/}, so no records were checked{/}.{/}\n{/}"
         "{?missing}\nsource       partition    offset reason         response\n"
         "{*missing}{?#>100}{;}{source:12} {partition:>9} {offset:>9} {reason:14} {response_id:log}{?case} (case {case}){/}\n{/}{/}"
-        "{?missing>100}(the first 100; --json lists up to 10,000)\n{/}"
+        "{?missing>100}(showing the first 100; --json lists up to 10,000)\n{/}"
         "{*reasons}{~2}{reason} ({count}): {cause}. {remedy}.{/}\n{/}{/}"
         "{*sources}{?warning}{~2}WARNING, source \"{source}\": {warning}. If this is intended, use --dismiss.{/}\n{/}"
         "{?unnotified}{~2}WARNING, source \"{source}\": {unnotified:prose}. See closedloopctl when NUMBER.{/}\n{/}"

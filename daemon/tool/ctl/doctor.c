@@ -616,7 +616,7 @@ static void socket_mode_look(Doctor *d)
                         continue;
                 const char *name = arena_textf(d->arena, "channel \"" TEXT_F "\"", TEXT_ARG(channel->name)).data;
                 if (slack_socket_probe(channel, d->arena, &error))
-                        find(d, LEVEL_OK, name, NULL, "Socket Mode connects");
+                        find(d, LEVEL_OK, name, NULL, "connected in Socket Mode");
                 else
                         find(d, LEVEL_FAULT, name, "Check app_token, and that the proxy allows WebSockets to Slack.",
                              "Socket Mode: " TEXT_F, TEXT_ARG(error));
@@ -704,7 +704,7 @@ static void user_find(Doctor *d, const char *path)
         d->user = getpwnam(SERVICE_USER);
         if (!d->user)
                 find(d, LEVEL_NOTE, "user", "Run systemd-sysusers to create the user.",
-                     "there is no user " SERVICE_USER ", so its file permissions were not checked");
+                     "there is no user " SERVICE_USER ", so its access to the files was not checked");
         else
                 groups_find(d);
 }

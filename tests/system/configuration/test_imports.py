@@ -49,7 +49,7 @@ def test_a_holiday_calendar_that_runs_out_is_reported(env: Env) -> None:
     company.main |= {"holidays": ["this.ics", "next.ics"], "operators": ["joe"]}
     company.files |= {"this.ics": calendar(-5), "next.ics": calendar(10)}
     company.start()
-    assert "no future holidays" in hints(company) and "within 30 days" in hints(company)
+    assert "no future holidays" in hints(company) and "no holidays beyond the next 30 days" in hints(company)
     eventually(lambda: "next.ics" in str(sent(company)), "the operator is notified")
 
     company.files |= {"this.ics": calendar(10), "next.ics": calendar(300)}

@@ -105,7 +105,7 @@ def test_what_becomes_of_messages_is_said_alike_by_the_daemon_and_by_files_that_
         assert (done.returncode, done.stdout, done.stderr) == (live.returncode, live.stdout, live.stderr), name
         assert done.returncode == (65 if name == "broken" else 0), done
         if name in ("list", "lines"):
-            assert "3 messages: " in done.stdout and len(daemon.ctl("map", "test", "survey", path)) == 3, done
+            assert "3 records: " in done.stdout and len(daemon.ctl("map", "test", "survey", path)) == 3, done
     rules = env.folder / "etc" / "rules.d" / "50-everybody.conf"
     rules.write_text(rules.read_text(encoding="utf-8").replace("nps <= 6", "nps <= 1"), encoding="utf-8")
     done = subprocess.run(trial[:-3] + [str(env.folder / "one"), *trial[-2:]], capture_output=True, text=True, check=True)

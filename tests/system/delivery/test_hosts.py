@@ -85,7 +85,7 @@ def test_a_host_that_hangs_harms_nobody_elsewhere_is_told_of_once_and_comes_back
     crew.stop()
     log = crew.daemon.log.read_text(encoding="utf-8")
     assert "secret-p" not in log, "the path of an address is a secret"
-    assert log.count("a message could not be delivered") <= 8 and log.count("works again") == 1, "told once, not for each channel"
+    assert log.count("a message could not be delivered") <= 8 and log.count("is working again") == 1, "told once, not for each channel"
     env.fault("Deliveries: a host hangs behind three hundred people's addresses, others' receivers are elsewhere",
               within=60, over=150, noticed="only the messages of that host are late; the operators are told once, and once when it is "
               "over; closedloopctl status names the host", logged="a message could not be delivered")

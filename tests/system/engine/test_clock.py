@@ -77,7 +77,7 @@ def test_an_attempt_that_does_not_pause_the_ladder_any_more_says_so(env: Env):
     words = [subprocess.run([str(CTL), "-s", daemon.socket, "attempt", "1", "--by", "ana"], capture_output=True, text=True,
                             check=True).stdout for _ in range(3)]
     assert "is not paused" not in words[0] + words[1], words
-    assert "escalation is not paused: the policy allows 2 pauses" in words[2], words
+    assert "escalation is not paused: the policy allows only 2 pauses" in words[2], words
     assert daemon.ctl("attempt", 1, "--by", "ana")["pauses"] is False
 
 

@@ -76,7 +76,7 @@ QUESTIONS = f"""
 
 def bare(text: str) -> list[str]:
     """IDs without their name, with what surrounds them. Commands to copy, addresses, links and unknown IDs keep the ID alone."""
-    text = " ".join(re.sub(r"closedloopctl .*|\S+@example.com|https?://\S+|has the id \S+", "", text).split())
+    text = " ".join(re.sub(r"closedloopctl .*|\S+@example.com|https?://\S+|has the ID \S+", "", text).split())
     for number, name in NAMES.items():
         for named in (f"{name} ({number})", f'"{number}" ({name})', f"{number} {name}"):
             text = text.replace(named, name)

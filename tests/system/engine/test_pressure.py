@@ -111,11 +111,11 @@ def test_a_service_that_dies_again_and_again_says_so(env: Env):
         daemon.kill()
     daemon.start()
     said = [trouble["what"] for trouble in daemon.ctl("status")["troubles"]]
-    assert said == ["memory limit is low"], said
+    assert said == ["the memory limit is low"], said
     daemon.kill()
     daemon.start()
     said = [trouble["what"] for trouble in daemon.ctl("status")["troubles"]]
-    assert said == ["memory limit is low", "the service is in a crash loop"], said
+    assert said == ["the memory limit is low", "the service is in a crash loop"], said
     assert daemon.metric("closedloop_deaths_in_a_row") == 3
     eventually(lambda: "crashed 3 times" in str(list(receivers.records())), "operators are told")
     assert daemon.stop() == 0

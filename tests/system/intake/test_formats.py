@@ -217,7 +217,7 @@ def test_an_id_shared_by_two_surveys_is_reported_and_a_composite_id_recovers_it(
     first, second = (raw_line(json.dumps({"survey": name, "response_id": 907, "customer": {"id": name}, "nps": 1}).encode())
                      for name in ("sales", "repair"))
     consume(t, first, first, second)
-    eventually(lambda: 'id "907" at partition 0, offset 2' in output(t.daemon, "status"), "the conflict is reported")
+    eventually(lambda: 'ID "907" at partition 0, offset 2' in output(t.daemon, "status"), "the conflict is reported")
     assert env.logs().count("different customers have the same response ID") == 1
 
     configure(t, {"fields": {"nps": "nps", "id": {"at": ["survey", "response_id"], "join": "/"}}}, False)

@@ -93,7 +93,7 @@ def test_records_behind_an_open_transaction_are_reported(env: Env):
         print("{}", file=other.stdin, flush=True)
         eventually(lambda: health(daemon) == "open-transaction", "status shows it")
         produced = kafka.produce(topic, answers(40))
-        eventually(lambda: "41 records wait behind an open transaction at offset 0" in output(daemon, "status"), "they are counted")
+        eventually(lambda: "41 records are blocked by an open transaction at offset 0" in output(daemon, "status"), "they are counted")
     eventually(lambda: health(daemon) == "ok" and committed(kafka, topic, topic) == 42, "no lag is left, not even the abort marker")
     settled(daemon, produced)
     check_books(env, daemon, produced, receivers)

@@ -306,7 +306,7 @@ def test_every_record_is_accounted_for_on_the_mock_broker(env: Env):
 
     eventually(lambda: site.daemon.ctl("status")["funnel"]["responses"] == 14, "status has the funnel")
     text = " ".join(site.run("status")[1].split())
-    assert "14 responses: 3 satisfied, 9 flagged, 1 unclassified, 1 unreadable" in text, text
+    assert "13 responses: 3 satisfied, 9 flagged, 1 unclassified; 1 unreadable record" in text, text
     assert "5 opened a case, 1 joined one, 1 too old, 1 anonymous, 1 duplicate" in text, text
 
     site.reload({SOURCE: {"source": {"name": "renamed", "fields": {"id": {"at": ["customer.id", "response_id"], "join": "/"}}}}})

@@ -32,7 +32,7 @@ def test_doctor_verifies_a_stopped_database_and_leaves_its_files_alone(env: Env)
 
     damage(daemon.store, "cases")
     finding = store_finding(69)
-    assert finding["level"] == "fault" and "is damaged" in finding["words"] and "--restore" in finding["advice"], finding
+    assert finding["level"] == "fault" and "is corrupt" in finding["words"] and "--restore" in finding["advice"], finding
 
 
 def test_doctor_warns_unless_web_url_reaches_this_installation(env: Env):

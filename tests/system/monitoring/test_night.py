@@ -634,8 +634,8 @@ def test_doctor_does_not_call_a_store_good_that_the_daemon_refuses(env: Env):
     store = daemon.store
     assert levels(doctor(env)[1], "store") == {"ok"}
     good = store.read_bytes()
-    for spoil, words in ((lambda: store.write_bytes(b"hello" * 5000), "damaged"),
-                         (lambda: store.write_bytes(good[:60] + bytes([0, 0, 0, 99]) + good[64:]), "version 99"),
+    for spoil, words in ((lambda: store.write_bytes(b"hello" * 5000), "corrupt"),
+                         (lambda: store.write_bytes(good[:60] + bytes([0, 0, 0, 99]) + good[64:]), "version is 99"),
                          (lambda: store.chmod(0o644), "other users can read it")):
         spoil()
         code, found, said = doctor(env)

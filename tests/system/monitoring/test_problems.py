@@ -129,7 +129,7 @@ def test_a_stopped_backup_timer_stays_a_problem_until_there_is_a_backup(env: Env
     site.pass_minutes(10)
     assert troubles(site) == ["backup_failed"] and not site.notes("backup")
     site.daemon.ctl("backup")
-    site.await_note("resolved: a backup")
+    site.await_note("resolved: a database backup")
 
 
 def test_a_hint_is_listed_and_leaves_the_daemon_healthy(env: Env):

@@ -191,7 +191,7 @@ def test_a_dismissed_shadow_route_is_reported_again_if_it_returns(env: Env):
 def test_ignore_takes_most_records(env: Env):
     site = Survey(env).start()
     site.send(batch("a", count=12) + batch("b", lambda r: r.update(channel="e-mail"), every=1, count=108))
-    eventually(lambda: "108 records ignored" in " ".join(site.run("status")[1].split()), "the funnel shows them")
+    eventually(lambda: "108 ignored records" in " ".join(site.run("status")[1].split()), "the funnel shows them")
     site.audit()
     assert "36 of 40 responses that look dissatisfied were ignored" in site.problems()["funnel_implausible"]
     site.map(ignore="channel = 'preview'").reload({})

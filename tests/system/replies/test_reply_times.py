@@ -166,7 +166,7 @@ def test_mail_that_matches_no_case_is_kept_and_reported_once_a_day(env):
     shop.reply("Away", To=ADDRESS, **{"Auto-Submitted": "auto-replied"})
     shop.reply("You promised a call. I will cancel.", From="private@example.org", To=ADDRESS)
     notice = shop.mail("otto@example.com", "where such emails are kept")
-    assert "1 incoming mail matched no case" in notice["Subject"] and "cancel" not in text(notice)
+    assert "1 incoming email matched no case" in notice["Subject"] and "cancel" not in text(notice)
     shop.reply("Who has these?", To=ADDRESS, Subject="Re: Your team")
     assert shop.mail(ANA, "can't reply to summaries")["Subject"] == "Nothing was recorded"
     shop.reply("I spoke to them", To=ADDRESS, Subject="Re: about #1")
@@ -185,7 +185,7 @@ def test_staff_mail_that_was_answered_is_not_reported_to_operators(env):
     shop.mail(ANA, "can't reply to summaries")
     shop.reply("You promised a call.", From="private@example.org", To=ADDRESS)
     shop.reply("And these?", To=ADDRESS, Subject="Re: Your team")
-    assert "1 incoming mail matched no case" in shop.mail("otto@example.com", "may be waiting")["Subject"]
+    assert "1 incoming email matched no case" in shop.mail("otto@example.com", "may be waiting")["Subject"]
 
 
 @pytest.mark.parametrize("is_contacted", [False, True])

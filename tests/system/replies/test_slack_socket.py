@@ -65,7 +65,7 @@ def test_socket_mode_faults_are_named_and_a_reload_reconnects_through_the_proxy(
     assert team.case(1)["state"] == "contacted" and f"CONNECT localhost:{slack.socket_port}" in tunnel.log()
     team.await_health()
     socket = slack.socket()
-    assert "ok: Socket Mode connects" in doctor(team.daemon, 'channel "slack"')
+    assert "ok: connected in Socket Mode" in doctor(team.daemon, 'channel "slack"')
 
     slack.socket_origin = slack.socket_origin.replace("wss:", "ws:")
     slack.disconnect(socket, "link_disabled")

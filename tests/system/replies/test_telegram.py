@@ -184,7 +184,7 @@ def test_what_strangers_and_groups_write_holds_nobody_up_and_bothers_nobody(env:
     eventually(lambda: chat.bot.of(STRANGER), "the first is answered")
     chat.bot.answers.set()
     chat.says(chat.bot.press(chat.alert, "I spoke to them"))
-    assert chat.case()["state"] == "contacted" and all("Your number" in told["text"] for _, told in chat.bot.of(STRANGER))
+    assert chat.case()["state"] == "contacted" and all("Your chat ID" in told["text"] for _, told in chat.bot.of(STRANGER))
     assert not any("Reply to" in told["text"] for _, told in chat.bot.of(ANA))
     chat.bot.poll_seconds_max, polls = 0, chat.bot.polls    # a server, or something before it, that does not wait
     eventually(lambda: chat.bot.polls > polls + 1, "it is asked again")

@@ -86,7 +86,7 @@ def test_only_an_unambiguous_match_is_exported_or_erased(env: Env, level: str, p
             assert "upset" not in said
     for unknown in ["C-9"], ["900123"], ["1"], ["c-lang", "--exact"]:
         code, said = run(company, "forget", "--customer", *unknown)
-        assert code == 0 and "Nothing was found" in said and "was erased" not in said, said
+        assert code == 0 and "Nothing was found" in said and "Customer " not in said, said
     assert erased(company) == set()
 
     assert "Petra Lang of C-LANG is upset" in run(company, "export", "--customer", f"Petra <{PETRA.title()}>")[1]

@@ -19,7 +19,7 @@ HEADER = b"sent from her tablet"
 MARKERS = ["c-4711", "r-4711", "Marta", "leaks", "husband", "order-77", "her cellar", "call-19", "rattles", "birthday", TRACE,
            base64.b64encode(HEADER).decode()]
 EXPORT = """
-What is stored about customer c-4711, 2026-12-25 02:30+00:00
+Data stored about customer c-4711, 2026-12-25 02:30+00:00
 
 case 1: closed, recovered, cause her cellar, owner ana
 response r-4711 (source survey, boiler-answers/0 offset 0), submitted 2026-12-25

@@ -320,7 +320,7 @@ def test_a_store_that_is_not_as_it_should_be_is_refused_with_what_to_do(env: Env
         db.execute("PRAGMA user_version = 99")
     db.close()
     code, said = refused(env, daemon)
-    assert code == 78 and "version 99" in said and "Reinstall the newer closedloopd" in said, said
+    assert code == 78 and "version is 99" in said and "Reinstall the newer closedloopd" in said, said
     missing = env.daemon(env.config(kafka, topic, None, {"closedloopd.conf": {
         "store.sqlite": str(env.folder / "nowhere" / "closedloop.db")}}))
     code, said = refused(env, missing)
@@ -420,14 +420,14 @@ def test_a_backup_that_cannot_be_made_or_is_damaged_says_why_and_leaves_nothing_
     shutil.copyfile(good, bad)
     damage(bad, "response_id")
     done = subprocess.run([*verify, bad], capture_output=True, text=True, check=False)
-    assert done.returncode == 65 and "is damaged" in done.stderr, done
+    assert done.returncode == 65 and "is corrupt" in done.stderr, done
     assert subprocess.run([*verify, env.folder / "none"], capture_output=True, check=False).returncode == 66
     other = env.folder / "other.db"
     with sqlite3.connect(other) as db:
         db.execute("CREATE TABLE theirs (a)")
     db.close()
     sound = daemon.store.read_bytes()
-    for wrong, words in ((bad, "is damaged"), (other, "is not a closedloopd backup"), (env.folder / "none", "No such file")):
+    for wrong, words in ((bad, "is corrupt"), (other, "is not a closedloopd backup"), (env.folder / "none", "No such file")):
         done = subprocess.run([str(daemon.program), "-c", str(daemon.config), "--restore", str(wrong)],
                               capture_output=True, text=True, check=False)
         assert done.returncode in (65, 73) and words in done.stderr, done

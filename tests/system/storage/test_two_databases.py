@@ -115,7 +115,7 @@ def test_a_copy_is_refused_or_whole(env: Env) -> None:
     for harm in "NEW.acts = 0; RETURN NEW", "RETURN NULL":
         server.sql(f"CREATE OR REPLACE FUNCTION harm() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN {harm}; END'",
                    "CREATE OR REPLACE TRIGGER harm BEFORE INSERT ON tally FOR EACH ROW WHEN (NEW.day = 4) EXECUTE FUNCTION harm()")
-        assert "the table tally differs from the original after copying" in migrate(there, "--from", first, code=65)
+        assert "table tally differs from the original after copying" in migrate(there, "--from", first, code=65)
         assert server.sql("SELECT cases_open, (SELECT count(*) FROM cases) FROM figure") == "0|0"
     server.sql("DROP FUNCTION harm CASCADE")
     assert "All data is now in PostgreSQL" in migrate(there, "--from", first)

@@ -46,7 +46,8 @@ Party owner_cover_day_off(Txn *tx, Subject *s, Party owner, CaseEvent *event)
         if (!delegate.person)
                 return owner;
         choice_add(tx, event,
-                   arena_join(tx->arena, party_id(owner), TEXT(" has a day off and less than least_notice before the deadline: "),
+                   arena_join(tx->arena, party_id(owner), TEXT(" has a day off and would have less than "
+                                                               "least_notice before the deadline: "),
                               party_id(delegate), TEXT(" stands in as delegate")));
         if (event->cover.why == COVER_NONE)
                 event->cover = (Cover){ COVER_DAY_OFF, party_id(owner) };

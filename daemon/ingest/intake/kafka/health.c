@@ -230,7 +230,7 @@ static KafkaHealth partition_progress(const Intake *intake, const Partition *p, 
         if (p->state == PARTITION_READING && p->held_back > 0 && !intake->is_blocked && allowed.us > 0 &&
             p->next_offset >= p->end_offset &&
             mono_since(now, p->held_back_since).us >= allowed.us) {
-                snprintf(why, TROUBLE_BYTES, "%" PRId64 " records wait behind an open transaction at offset %" PRId64,
+                snprintf(why, TROUBLE_BYTES, "%" PRId64 " records are blocked by an open transaction at offset %" PRId64,
                          p->held_back, p->end_offset);
                 return KAFKA_TRANSACTION;
         }

@@ -47,7 +47,7 @@ static void partition_unstick(Intake *intake, Partition *p, int64_t end)
 {
         p->trouble = KAFKA_STUCK;
         p->trusted_at = (MonoTime){ INT64_MAX }; /* only progress is a proof */
-        snprintf(p->why, sizeof p->why, "no records arrive at offset %" PRId64 ", though the log ends at %" PRId64,
+        snprintf(p->why, sizeof p->why, "no records are arriving at offset %" PRId64 ", though the log ends at %" PRId64,
                  p->next_offset, end);
         if (p->stalls++ == 0)
                 (void)!partition_read(intake, p, p->next_offset); /* refused: it is new, and reported */
