@@ -143,7 +143,7 @@ def test_doctor_names_each_wrong_credential_scope_and_proxy(env: Env) -> None:
     bad_login = {"url": proxy.url, "user": "loop", "password": wrong}
     channels = {
         "main": (smtp_channel(receivers, user="loop", password=right), "ok", "accepts the login"),
-        "password": (smtp_channel(receivers, user="loop", password=wrong), "fault", "check user and password"),
+        "password": (smtp_channel(receivers, user="loop", password=wrong), "fault", "check the user and password"),
         "xoauth2": (smtp_channel(receivers, oauth="idp"), "fault", "does not offer XOAUTH2"),
         "graph": ({"type": "email", "graph": graph.url, "oauth": "idp", "ca_file": graph.certificate} | LOOPBACK, "fault", "Mail.Send"),
         "slack": ({"type": "slack-app", "url": receivers.url("/api/chat.postMessage"), "token": wrong} | LOOPBACK,
