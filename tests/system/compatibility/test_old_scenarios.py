@@ -262,3 +262,10 @@ def test_the_changes_to_cover_and_deadlines_excuse_only_themselves(outdated: str
     files = settings_of(recordings()["f61a283a"]["part-time"]) | {f"stories.d/{i}.scn": text for i, text in enumerate(stories)}
     results = list(play(RUNNER, files).values())
     assert [result["passed"] for result in results] == [True, False, False], results
+
+
+@pytest.mark.parametrize(("name", "quoted"), [("May Chen", "Call “May Chen”"), ("3M (UK) plc", "Call 3M UK plc"), ("Ann O'Neil", "Ann O’Neil")])
+def test_a_scenario_that_quotes_a_rewritten_name_only_warns(name: str, quoted: str) -> None:
+    story = "release 0.7.0\n" + IN_ENGLISH.replace("nps=2", f'nps=2 name="{name}"') + f'expect it says "{quoted}"'
+    [result] = play(RUNNER, settings_of(recordings()["9ae739c9"]["example"]) | {"stories.d/name.scn": story}).values()
+    assert result["passed"] and result["outdated"], result

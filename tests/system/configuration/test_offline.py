@@ -112,7 +112,7 @@ def test_a_condition_that_is_never_false_gets_a_warning(env: Env):
     rules = "rules = (\n" + ",\n".join(f'{{ name = "r{n}"; when = "{when}"; }}' for n, when in enumerate(always + fair)) + ");"
     found = warnings(checkout(env, 'compatibility = "0.6";', rules=rules), "is always true")
     assert [(always + fair)[int(re.search(r'rule "r(\d+)"', line)[1])] for line in found] == always
-    assert "nps is 0..10" in found[0] and "the part that begins with" in found[-1]
+    assert "nps ranges from 0 to 10" in found[0] and "the part that begins with" in found[-1]
 
 
 def test_every_kind_of_condition_is_checked_and_on_each_sources_own_scale(env: Env):

@@ -114,7 +114,7 @@ def test_warnings_about_territories_and_groups(env: Env):
     configure(env, files("0.6") | {"territories.csv": [{"territory": name, "owner": owner} for name, owner in rows.items()],
                                    "groups.csv": [{"group": "desk", "member": who, "assign": "round-robin"} for who in ("ana", "ben")]})
     said = check(env)
-    assert '"19000-29999" overlaps "01000-19999" in line 2; where both match, "joe"' in said, said
+    assert '"19000-29999" overlaps "01000-19999" on line 2; where both match, "joe"' in said, said
     assert '"3000-39999" is read as a name' in said and said.count("territories.csv:") == 2 and "has no manager" not in said, said
 
 

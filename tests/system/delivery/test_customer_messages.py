@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import html
 import http.client
 import json
 import re
@@ -314,3 +315,13 @@ def test_no_staff_link_is_sent_to_the_customer(env: Env) -> None:
             assert answer["exit"] == 65 and "remove the link" in json.dumps(answer), pasted
     shop.ctl("message", 1, "--by", "ana", "--text", "See https://parcel.example/me/AQz8Yw4AAGFuYV9ub3Rfb3Vyc19hdF9hbGw")
     shop.mail("marta@example.org", "parcel.example")
+
+
+def test_a_greeting_and_the_case_page_have_the_name_as_written(env: Env) -> None:
+    shop, name = Shop(env), 'May "Mei" Chen (UK)'
+    shop.files["templates/customer-received.mustache"] = "Thank you\nDear {{customer}},\nWe will call you.\n"
+    shop.start(complaint(name, "ana", mail="may@example.org"))
+    assert f"Dear {name}," in text(shop.mail("may@example.org", "We will call you"))
+    alert = shop.mail("ana@example.com", "Nobody called back")
+    assert alert["Subject"].startswith(f"Call {name} by ")
+    assert name in html.unescape(Page(link(alert)).text)

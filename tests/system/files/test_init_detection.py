@@ -106,7 +106,7 @@ def test_a_doubtful_scale_is_a_warning_or_a_question(env: Env) -> None:
     assert Trial(env, one, "--scale", "1-5").first["csat"] == 2
     assert "different kinds" in Trial(env, rows(nps=None, score=lambda r: r.stars, survey_type=lambda r: ("nps", "csat")[r.n % 2])).text
     words = rows(nps=None, rating=lambda r: ("meh", "wow")[r.nps > 6])
-    assert "not numbers" in Trial(env, words, "--score", "rating").text
+    assert "neither numbers" in Trial(env, words, "--score", "rating").text
     assert "2 of 8" in Trial(env, words, "--score", "rating", "--scale", "meh|wow").text
     freshdesk = [PLATFORMS["freshdesk"].record(reply) for reply in REPLIES]
     assert "2 of 8" in Trial(env, freshdesk, "--score", "ratings.default_question", "--scale", "-103-103").text

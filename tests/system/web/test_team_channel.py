@@ -305,7 +305,7 @@ def test_detection_and_contradictions(env: Env) -> None:
     ana = team.people["ana"]
     team.people = {who: row | {"channels": "hook-ana"} for who, row in team.people.items()}
     team.people |= {"ana": ana | {"until": "2020-01-01"}, "ana again": ana | {"from": "2020-02-01"}}
-    assert "team = false: room" in check() and team_only not in check()
+    assert "team = false if not): room" in check() and team_only not in check()
 
 
 def test_pages_and_messages_show_each_comment_as_written(env: Env) -> None:
