@@ -684,3 +684,66 @@ def one_row_for_a_case(difference):
     if difference.path == "data.seen":
         return len(difference.new["data"]["seen"]) < len(difference.old["data"]["seen"])
     return difference.before == ABSENT and difference.path.startswith("data.next.other_work.")
+
+
+# ---- Reports and digests
+
+def numbers_in(text):
+    return set(re.findall(r"\d+", str(text)))
+
+
+def is_digest_text(difference):
+    """Whether the difference lies in the sentences of a digest, as a message or as JSON."""
+    if not (difference.old and difference.new):
+        return False
+    if difference.record.get("kind") == "digest":
+        return re.match(r"body|payload\b", difference.path)
+    return '"rating"' in json.dumps(difference.new).replace("\\", "") and re.search(r"\.(scores$|notes\.|numbers\.|voices\.)", difference.path)
+
+
+@intended()
+def new_members_of_reports(difference):
+    """Reports and digests have the funnel `progress`, the figure `lost_in_period`, and the counts behind their percentages."""
+    new = r"\.(progress|lost_in_period|definitions\.21|counts|counts_before|before_in_counts|csat_satisfied|lost_later)(\.|$)"
+    return difference.before == ABSENT and re.search(new, difference.path)
+
+
+@intended()
+def sentences_give_counts(difference):
+    """Two sentences of a report give counts or amounts instead of a percentage."""
+    if not (isinstance(difference.before, str) and isinstance(difference.after, str)):
+        return False
+    is_coverage = difference.path.endswith(".cause_coverage") or (is_digest_text(difference) and "Causes are known" in difference.after)
+    return "%" in difference.before and (is_coverage or difference.path.endswith(".first_time"))
+
+
+@intended()
+def digest_gives_counts(difference):
+    """A digest adds the counts behind its percentages and scores."""
+    return is_digest_text(difference) and numbers_in(difference.before) <= numbers_in(difference.after)
+
+
+@intended()
+def digest_counts_a_loss_in_its_period(difference):
+    """A digest's "Revenue lost" is one amount: what was lost in the period."""
+    return is_digest_text(difference) and any(re.search(r"\b(lost|leaving)\b", line) for line in difference.history) and (
+        "evenue lost" in json.dumps(difference.old))
+
+
+@intended()
+def one_mention_is_no_top_topic(difference):
+    """A digest names no top topic for a single mention."""
+    return is_digest_text(difference) and "Mentioned in 1 of" in json.dumps(difference.old)
+
+
+@intended()
+def example_case_agrees_with_its_summary(difference):
+    """A digest's example case gives the first response and the wait that the case's summary shows."""
+    is_other_wait = has_appointment(difference) or any(row["epoch"] > 1 for row in rows_of(difference, "cases"))
+    return is_digest_text(difference) and is_other_wait and "/story/" in json.dumps(difference.new)
+
+
+@intended()
+def lost_is_defined_by_its_cases(difference):
+    """The definition of `lost` has passed its sentence about the next 12 months to `lost_in_period`."""
+    return difference.path.endswith("definitions.9.definition") and "12" in str(difference.before)

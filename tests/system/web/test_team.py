@@ -153,7 +153,7 @@ def test_the_headline_covers_the_overdue_cases_and_each_number_opens_what_it_cou
         company.ctl("contact", number, "--by", "ana")
     company.ctl("assign", 1, "--to", "dan")
     board = company.page("joe", "board")
-    assert re.search(r"86% Last 90 days 1 missed deadline 1 older call is overdue", board.text), board.text
+    assert re.search(r"86% 6 of 7 deadlines Last 90 days 1 missed deadline 1 older call is overdue", board.text), board.text
     decided = company.page("joe", "cases", "scope=team&group=territory%3DANA&figure=in_time")
     assert decided.total == 6 and len(decided.customers()) == 5 and "#1: the case is now assigned to someone else" in decided.text
     assert "Quick 0" not in decided.body and "Dan" not in decided.body
