@@ -287,9 +287,9 @@ def test_retention_blanks_records_whose_deliveries_a_restore_has_lost(env: Env) 
     shop.files |= crm.recipe(env.folder)
     shop.configure()
     output = subprocess.run([DAEMON, "-c", shop.daemon.config, "--restore", env.folder / "backup"], check=True, capture_output=True, text=True)
-    assert 'sync ("salesforce")' in output.stdout + output.stderr
+    assert 'sync channels ("salesforce")' in output.stdout + output.stderr
     shop.start()
-    shop.mail("otto@example.com", 'sync ("salesforce")')
+    shop.mail("otto@example.com", 'sync channels ("salesforce")')
 
     assert shop.daemon.stop() == 0
     shop.main["retention"] = {"comments": "30 days", "people": "30 days"}

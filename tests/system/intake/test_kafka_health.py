@@ -256,7 +256,7 @@ def test_kafka_partition_that_stands_still_is_assigned_again_then_the_client_is_
     cluster.tell("silence 100000")
     produced += cluster.produce("answers", later(answers(20), "later"))
     words = assert_told(daemon, "stuck", "a Kafka partition is stalled")
-    assert re.search(r'no records arrive at offset \d+, though the log ends at \d+', words), words
+    assert re.search(r'no records are arriving at offset \d+, though the log ends at \d+', words), words
     eventually(lambda: client_count(daemon) != clients, "the client is made anew")
     assert daemon.get("/readyz")[0] == 503 and health(daemon) in ("stuck", "connecting")
     cluster.tell("speak")

@@ -137,7 +137,7 @@ def test_without_a_broker_it_is_said_that_nothing_could_be_read_again(env: Env):
     settled(daemon, produced, receivers)
     kafka.stop()
     said = shown(daemon, "replay", "--source", SOURCE, "--since", "1 day")
-    assert "after 0: " in said and "nobody will be notified twice" in said, said
+    assert "(records read: 0): " in said and "nobody will be notified twice" in said, said
     said = shown(daemon, "why", "--response", "r-none")
     assert "The Kafka search is incomplete" in said and "Nothing was found" not in said
     assert daemon.stop() == 0, daemon.log_tail()

@@ -159,7 +159,7 @@ def test_a_failing_poll_is_a_problem_and_loses_nothing(env: Env):
         ("redirects are not followed", lambda q, page: (302, "", {"Location": other.url})),
         ("was not followed", lambda q, page: (200, page | {"links": {"next": f"{other.url}/responses?since=0"}}, {})),
         ("points to an earlier page", lambda q, page: (200, {"data": [{"id": "same", "nps": 9}], "links": {"next": "?since=0&from=0"}}, {})),
-        ("20 in a row", lambda q, page: (200, {"data": [], "links": {"next": f"?since=0&from={int(q.get('from', 0)) + 1}"}}, {})),
+        ("20 pages in a row", lambda q, page: (200, {"data": [], "links": {"next": f"?since=0&from={int(q.get('from', 0)) + 1}"}}, {})),
         ("exceeds 16 MiB", lambda q, page: (200, " " * (17 << 20), {})),
     ]
     for text, answer in faults:
