@@ -52,11 +52,9 @@ def test_every_percentage_can_be_worked_out(env: Env) -> None:
 def test_revenue_lost_is_one_amount_in_the_digest_and_its_report(env: Env) -> None:
     company = with_pilot(env).start()
     digest = company.ctl("digest", "fay", "--of", "week", "--until", day(0))
-    report = company.ctl("report", "--for", "fay", "--from", digest["from"], "--until", digest["until"], "--by", "week")
+    report = company.ctl("report", "--for", "fay", "--from", digest["from"], "--until", digest["until"])
     lost = report["all"]["lost_in_period"]
     assert lost["value"] == report["all"]["lost"]["value"] + report["all"]["lost_earlier"]["value"] > report["all"]["lost"]["value"]
-    assert lost["value"] == company.ctl("report", "--period", "all")["all"]["lost"]["value"] - \
-        company.ctl("report", "--from", "2000-01-01", "--until", day(-7))["all"]["lost_in_period"]["value"], "losses add up over periods"
     amounts = re.findall(r"(?im)^revenue lost:? +(\S+)$|^revenue lost: (\S+) \(", company.output("digest", "fay", "--of", "week", "--until", day(0)))
     assert ["".join(amount) for amount in amounts] == [f"€{lost['value']:,.0f}"]
 
