@@ -31,12 +31,12 @@ static bool always_true_warn(Loader *l, const Setting *setting, const Expr *expr
         if (!expr_is_always_true(expr, ranges, &part))
                 return false;
 
+        const Text subject = text_is(setting->name, "when") ? TEXT("the condition") : setting->name;
         Buffer b = buffer_in(l->scratch);
         if (part.data)
-                buffer_putf(&b, "in " TEXT_F ", the part that begins with %s", TEXT_ARG(setting->name),
-                            quoted(l, part));
+                buffer_putf(&b, "in " TEXT_F ", the part that begins with %s", TEXT_ARG(subject), quoted(l, part));
         else
-                buffer_put(&b, setting->name);
+                buffer_put(&b, subject);
         buffer_put_literal(&b, " is always true");
         if (source)
                 buffer_putf(&b, " for source %s", quoted(l, source->name));

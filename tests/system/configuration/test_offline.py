@@ -123,7 +123,7 @@ def test_every_kind_of_condition_is_checked_and_on_each_sources_own_scale(env: E
     main.write_text(main.read_text(encoding="utf-8").replace("exists territory", "severity != 'low' or severity != 'high'"), encoding="utf-8")
     found = "\n".join(warnings(folder, "is always true"))
     for words in ('in topic "all"', "key_accounts is", "complete is", 'ignore is always true for source "thumbs"', "in route 1",
-                  'in rule "dissatisfied": when is always true for source "thumbs"'):
+                  'in rule "dissatisfied": the condition is always true for source "thumbs"'):
         assert words in found, (words, found)
     assert len(found.splitlines()) == 6, found
 

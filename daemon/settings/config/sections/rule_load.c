@@ -22,8 +22,8 @@ bool loader_fields_are_mapped(Loader *l, const Setting *where, uint64_t reads)
         for (size_t i = 0; i < l->config->fields.count; i++)
                 if (missing & UINT64_C(1) << i)
                         setting_error(l, where,
-                                      TEXT_F " uses field %s, which is not in any source's fields%s",
-                                      TEXT_ARG(where->name), quoted(l, l->config->fields.fields[i].name),
+                                      "field %s in \"" TEXT_F "\" is not mapped by any source%s",
+                                      quoted(l, l->config->fields.fields[i].name), TEXT_ARG(where->name),
                                       loader_mapped_text(l));
         return missing == 0;
 }
