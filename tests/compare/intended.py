@@ -747,3 +747,14 @@ def example_case_agrees_with_its_summary(difference):
 def lost_is_defined_by_its_cases(difference):
     """The definition of `lost` has passed its sentence about the next 12 months to `lost_in_period`."""
     return difference.path.endswith("definitions.9.definition") and "12" in str(difference.before)
+
+
+# ---- Names and punctuation
+
+@intended()
+def punctuation_stays_as_written(difference):
+    """Quotation marks and apostrophes in a name or an excerpt are no longer rewritten."""
+    if not (isinstance(difference.before, str) and isinstance(difference.after, str)):
+        return False
+    before, after = (re.sub("[\"'`‘’]", "'", text) for text in (difference.before, difference.after))
+    return before == after
