@@ -46,9 +46,9 @@ def test_the_configuration_check_says_what_to_add(env: Env) -> None:
     channel = config.parent / "channels.d" / "main.conf"
     channel.write_text(channel.read_text().replace("type =", "direct = true; type ="))
     assert [line.partition(";")[0] for line in warnings().splitlines()] == [
-        "groups.csv: warning: no route, territory or policy uses these groups",
-        'channels.d/hooks.conf:2: warning: channel "hook-ana"',
-        'channels.d/hooks.conf:12: warning: channel "hook-ben"']
+        "groups.csv: warning: no route, territory or policy uses these groups, so they get only cases and tasks that are assigned manually",
+        'channels.d/hooks.conf:2: warning: channel "hook-ana" is not used',
+        'channels.d/hooks.conf:12: warning: channel "hook-ben" is not used']
     channel.write_text(channel.read_text().replace('direct = true; type = "mattermost"', 'type = "teams"'))
     people = config.with_name("people.csv")
     people.write_text(people.read_text().replace("ben@example.com", ""))

@@ -274,7 +274,7 @@ def test_a_staff_list_needs_one_question_for_all_chat_ids(env: Env) -> None:
 def test_flags_give_the_chat_ids(env: Env) -> None:
     done = init(env.folder / "etc", *chat(env, "mattermost"), "--rep-chat-name", "@ana.lima", "--manager-chat-name", "joe", "--url", "https://loop.example.com")
     assert chat_names(env.folder / "etc") == ["ana.lima", "joe"] and "cannot mention" not in done.stdout, done
-    for options, reason in ((chat(env), "takes the member ID"), (("--preset", "typeform"), "with a chat service"),
+    for options, reason in ((chat(env), "must be the member ID"), (("--preset", "typeform"), "with a chat service"),
                             ((*chat(env), *tables(env.folder)[:2]), "--column people.chat_name")):
         done = init(env.folder / "refused", *options, "--rep-chat-name", "ana.lima")
         assert done.returncode == 64 and reason in done.stderr, done

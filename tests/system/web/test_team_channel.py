@@ -74,7 +74,7 @@ def test_one_slack_channel_serves_the_whole_company(env: Env) -> None:
     assert "Recorded from the team channel room" in team.page("joe", "cases", "state=closed").follow("Marta").text
     assert "room via team-channel" in team.output("case", "1")
 
-    assert "can't send you a link" in Page(f"{team.url}/").submit(email="joe@example.com").text
+    assert "Links are only sent privately" in Page(f"{team.url}/").submit(email="joe@example.com").text
     team.ctl("improvement", "add", "--title", "Invoices", "--owner", "ana", "--due", day(9), "--cause", "billing")
     eventually(lambda: len(team.messages("has only a team channel")) == 2, "the operator hears of both messages")
     assert not team.messages("Invoices") and "All is well" in team.output("status")
