@@ -503,6 +503,9 @@ def has_temporary_failure(difference):
     return any(re.match(r"deliveries to \S+ (fail temporarily|get no answer)|instance \d+ reaches no", line) for line in difference.history)
 
 
+MESSAGE_OPERATOR = 12
+
+
 def is_operator_text(difference, pattern):
     """Whether the difference lies in a notice to operators, as sent or stored, that matches the pattern."""
     is_text = re.search(r"(^|\.)(title|body|payload|note|detail)\b", difference.path)
@@ -514,6 +517,21 @@ def is_operator_text(difference, pattern):
 def notice_explains_resending(difference):
     """A notice of a failing channel says what becomes of its messages, and gives long outages in hours or days."""
     return is_operator_text(difference, r"Delivery is retried until channel\.give_up|(works again after|has been failing for) \d+ (h|day)")
+
+
+@intended()
+def notice_has_a_subject_line(difference):
+    """A notice to operators begins with a short subject, and a single hint comes with its cause and remedy. No number is lost."""
+    is_notice = is_operator_text(difference, rf'"kind": "operator"|"message": {MESSAGE_OPERATOR}\b')
+    if not is_notice or not isinstance(difference.before, str):
+        return False
+    return set(re.findall(r"\d+", difference.before.removesuffix("…"))) <= set(re.findall(r"\d+", json.dumps(difference.new)))
+
+
+@intended()
+def when_says_if_a_pause_lasts(difference):
+    """The JSON of `when` has the new member `is_paused`."""
+    return difference.path.endswith("data.is_paused") and difference.before == ABSENT
 
 
 @intended()
