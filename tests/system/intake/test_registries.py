@@ -165,7 +165,7 @@ def test_redpandas_403_for_an_unknown_id_does_not_block_the_partition(env: Env):
     t.registry.responses["/subjects"] = []      # a missing permission looks the same
     t.kafka.produce_raw(t.topic, [raw_line(prefixed(998, "r4")), raw_line(prefixed(1, "r5"))])
     eventually(lambda: health(t.daemon) == "schema-registry", "the partition waits")
-    command = re.search(r"id 998 does not exist, skip the record with closedloopctl (partition \S+ 0 --from 4)", output(t.daemon, "status"))
+    command = re.search(r"ID 998 does not exist, skip the record with closedloopctl (partition \S+ 0 --from 4)", output(t.daemon, "status"))
     t.daemon.ctl(*command[1].split())
     await_alerts(t, {"r1", "r3", "r5"})
     eventually(lambda: health(t.daemon) == "ok", "healthy")

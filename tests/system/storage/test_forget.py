@@ -39,11 +39,11 @@ events
     Her husband repairs it.
   2026-12-25 02:30+00:00 close    ana, reference order-77
 messages
-      1 2026-12-25 02:30+00:00 alert         ana        mail         failed #1, 2 tries, 554 5.7.1 refused: Marta
+      1 2026-12-25 02:30+00:00 alert         ana        mail         failed #1, 2 attempts, 554 5.7.1 refused: Marta
       3 2026-12-25 02:30+00:00 alert         ana        hook-ana     accepted #1
 
 dead letter 1 (boiler-answers/0 offset 2)
-    has their id in it, but may be somebody else's: see v_dead_letter
+    contains their ID, but may belong to somebody else; see v_dead_letter
 
 dead letter 3 (boiler-acts/0 offset 2)
     {"case": 1, "act": "plan", "by": "ana", "at": "her birthday"}
