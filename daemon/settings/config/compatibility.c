@@ -7,7 +7,7 @@
 
 void load_compatibility(Loader *l)
 {
-        /* Release 0.7 changed no default, so "0.7" means the same as "0.6". */
+        /* Releases 0.7 and 0.8 changed no default, so both mean the same as "0.6". */
         const bool is_newest = !text_is(setting_text(l->tree->main, "compatibility"), "0.5");
         l->config->defaults = (Defaults){
                 .shows_fields_in_alerts = is_newest,

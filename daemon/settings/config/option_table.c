@@ -10,9 +10,9 @@ const SectionNames SECTIONS[SECTION_MAX] = {
 
 /* Parents stand before what is in them. */
 const Option OPTIONS[] = {
-        { "compatibility", OPTION_CHOICE, "0.5|0.6|0.7", .fallback = "\"0.5\"",
-          .sentence = "the release whose defaults apply (0.7 has the same defaults as 0.6); closedloopd -t shows "
-                      "what raising it would change",
+        { "compatibility", OPTION_CHOICE, "0.5|0.6|0.7|0.8", .fallback = "\"0.5\"",
+          .sentence = "the release whose defaults apply (0.7 and 0.8 have the same defaults as 0.6); "
+                      "closedloopd -t shows what raising it would change",
           .also = "compatibility_level" },
         { "kafka", OPTION_GROUP, .is_required = true, .needs_restart = true, .sentence = "Kafka connection" },
         { "kafka.brokers", OPTION_TEXT, .is_required = true, .needs_restart = true,

@@ -156,7 +156,7 @@ def test_older_configurations_keep_their_owners_and_hear_of_ranges_and_lists(env
     eventually(lambda: '"01-12" (line 2)' in env.logs(), "the log of the start names the rows")
     configure(env, territories("0.5", rows | {"Washington": "ines"}))
     assert owners(env, "Washington") == ["ines"], "the remedy works"
-    for level in "0.6", "0.7":
+    for level in "0.6", "0.7", "0.8":
         configure(env, territories(level, rows))
         assert owners(env, "07-04") == ["ana"] and "ranges or lists" not in check(env)
 
