@@ -766,11 +766,11 @@ static bool is_reopened_with_group_member(const Situation *s)
 
 #define ESCALATION "reminder|help-needed|help-told|window-missed|waiting-list"
 #define SCHEDULE "state|policy|severity|window|due|paused|level|epoch|overdue"
-#define OVERDUE_RULE "the manager hears of overdue work once its assignee has had least_notice"
-#define NO_OBSOLETE_LINE "a summary omits a queued line that is no longer true or needed"
+#define OVERDUE_RULE "the manager is notified of overdue work only after its assignee has had least_notice"
+#define NO_OBSOLETE_LINE "the daily summary omits entries that are out of date"
 #define LINES "window-missed|waiting-list|unanswered|unresolved|commitment-due|outcome-check|contacted|closed"
 #define NOTES "note|help-needed|changed|no-second-call|commitment-settled"
-#define NO_REPEAT "a summary repeats neither an escalation of the last hour nor the withdrawal of a loss"
+#define NO_REPEAT "the daily summary does not repeat an escalation from the last hour or an undone loss"
 #define SUBSTITUTE_ANSWERS "a substitute who is sent a request for help has it in their queue, and can answer it"
 #define TASKS "appointment|commitment"
 
@@ -778,103 +778,103 @@ static bool is_reopened_with_group_member(const Situation *s)
 /* clang-format off */
 static const BehaviourChange CHANGES[] = {
         { "0.2.0", ADDED | DROPPED | FIELD | DIVERGES, "alert|joined|changed|" ESCALATION "|" SCHEDULE, has_policy_change_unknown_to_scenario, "a severe response moves its case to the stricter policy" },
-        { "0.2.0", ADDED | DROPPED | FIELD | DIVERGES, "alert|owner", assignment_skipped_former_owner, "a case does not return to somebody who gave it away" },
+        { "0.2.0", ADDED | DROPPED | FIELD | DIVERGES, "alert|owner", assignment_skipped_former_owner, "a case is not routed back to somebody who passed it on" },
         { "0.2.0", ALLOWED | DIVERGES, "the customer would wait too long: an appointment is within 3 days", has_task, "appointments may be 30 days ahead by default" },
         { "0.2.0", MOVED, "commitment-due", has_task, "managers get one list of overdue commitments a day" },
-        { "0.2.0", ADDED, "claimed", has_undo, "whoever loses a case by an undo is notified" },
+        { "0.2.0", ADDED, "claimed", has_undo, "the previous owner is notified when an undo moves a case" },
         { "0.2.0", DROPPED, "commitment*|did-you-meet", has_task_and_is_for_former_owner, "appointments and commitments move with their case" },
         { "0.2.0", ADDED, "commitment-settled|did-you-meet", is_reassigned, "appointments and commitments move with their case" },
-        { "0.3.0", LISTED, "alert", is_reassigned, "several cases that are handed over come as one list" },
-        { "0.3.0", LISTED, TASKS, has_earlier_task, "a delegate gets appointments and commitments as one list" },
-        { "0.3.0", REPLACED, TASKS, is_reassigned, "a hand-over is one message", "alert|handed-over" },
+        { "0.3.0", LISTED, "alert", is_reassigned, "several reassigned cases are announced in one notification" },
+        { "0.3.0", LISTED, TASKS, has_earlier_task, "a delegate gets appointments and commitments in one notification" },
+        { "0.3.0", REPLACED, TASKS, is_reassigned, "a reassignment sends a single notification", "alert|handed-over" },
         { "0.3.0", MOVED, TASKS, has_earlier_task, "appointments and commitments move when their owner is away or leaves" },
         { "0.3.0", ADDED, "help-needed|help-told|window-missed|contacted", is_reassigned, "escalation follows a new owner and their manager" },
-        { "0.3.0", REPLACED | ADDED, "commitment-settled", has_decline_and_close, "declining a commitment after closing questions the outcome", "outcome-questioned" },
-        { "0.4.0", MOVED, ESCALATION, is_handed_back, "handing a case back gives no new least_notice" },
+        { "0.3.0", REPLACED | ADDED, "commitment-settled", has_decline_and_close, "declining a commitment in a closed case marks its outcome for review", "outcome-questioned" },
+        { "0.4.0", MOVED, ESCALATION, is_handed_back, "returning a case to its former owner does not restart least_notice" },
         { "0.4.0", MOVED | FIELD, "resolution-due|unresolved|resolve_by", has_task_due_past_resolution_max_days, "extensions of the resolution deadline end at resolution.at_most" },
         { "0.4.0", MOVED | DROPPED | FIELD, "resolution-due|unresolved|resolve_by", is_reopened, "reopening a contacted case keeps its resolution deadline" },
-        { "0.4.0", ADDED | DROPPED | FIELD | DIVERGES, "reopened|" ESCALATION "|" SCHEDULE, has_joined_or_uncontacted_rejection, "a customer's no joins their open case, or resumes a deadline that no contact has met" },
-        { "0.4.0", ADDED, "help-needed", is_appointment_after_reopening, "the manager hears of an appointment after the resolution deadline" },
-        { "0.4.0", DROPPED, "reminder|help-told", has_customer_rejection, "a customer's no notifies like an alert, so escalation may be further on" },
-        { "0.4.0", REPLACED, "closed", has_customer_rejection, "closing against the customer's no questions the outcome", "outcome-questioned" },
+        { "0.4.0", ADDED | DROPPED | FIELD | DIVERGES, "reopened|" ESCALATION "|" SCHEDULE, has_joined_or_uncontacted_rejection, "a \"not resolved\" reply joins the customer's open case, or resumes an unmet deadline" },
+        { "0.4.0", ADDED, "help-needed", is_appointment_after_reopening, "the manager is notified of an appointment after the resolution deadline" },
+        { "0.4.0", DROPPED, "reminder|help-told", has_customer_rejection, "a \"not resolved\" reply counts as an alert, so escalation may have advanced further" },
+        { "0.4.0", REPLACED, "closed", has_customer_rejection, "closing a case after a \"not resolved\" reply marks its outcome for review", "outcome-questioned" },
         { "0.4.0", REPLACED, "closed", last_event_sets_outcome, "the manager is asked to check a doubtful outcome", "outcome-questioned" },
         { "0.4.0", ADDED, "outcome-questioned", last_event_sets_outcome, "the manager is asked to check a doubtful outcome" },
-        { "0.4.0", MOVED, "note|reopened|" ESCALATION, customer_wants_answer_or_rejects, "what a customer writes is open work, and notifies like an alert" },
-        { "0.4.0", ALLOWED, "the customer has written too often", customer_wants_answer_or_rejects, "a customer may write more often" },
-        { "0.4.0", ALLOWED | DIVERGES, "the case is closed", customer_wants_answer_or_rejects, "a customer who awaits an answer can be contacted in a closed case" },
-        { "0.4.0", ALLOWED | DIVERGES, "the case is not closed", has_customer_rejection, "a customer can say no before the case is closed" },
+        { "0.4.0", MOVED, "note|reopened|" ESCALATION, customer_wants_answer_or_rejects, "a customer's message needs a reply, and is delivered like an alert" },
+        { "0.4.0", ALLOWED, "the customer has written too often", customer_wants_answer_or_rejects, "customers can send more messages" },
+        { "0.4.0", ALLOWED | DIVERGES, "the case is closed", customer_wants_answer_or_rejects, "a contact can be recorded in a closed case while the customer is waiting for a reply" },
+        { "0.4.0", ALLOWED | DIVERGES, "the case is not closed", has_customer_rejection, "a customer can reply \"not resolved\" before the case is closed" },
         { "0.4.0", DROPPED, "customer-*", phone_channel_lacks_calling_code, "an SMS to a national number needs customer_messages.calling_code" },
-        { "0.4.0", ADDED | DROPPED | FIELD | DIVERGES, "alert|too-old|list|mode", was_opened_live_despite_max_age, "a response does not grow too old while it waits for the daemon" },
-        { "0.4.0", ADDED | DROPPED | REWORDED, "operator", NULL, "operators are notified once per problem and subject, and of its end" },
-        { "0.4.0", DROPPED | DIVERGES, "alert|joined|list|" ESCALATION, is_rate_limited_by_new_message, "the limits of quiet also count newer kinds of message" },
+        { "0.4.0", ADDED | DROPPED | FIELD | DIVERGES, "alert|too-old|list|mode", was_opened_live_despite_max_age, "time spent waiting for the daemon does not count towards max_age" },
+        { "0.4.0", ADDED | DROPPED | REWORDED, "operator", NULL, "operators are notified once when a problem begins, and once when it ends" },
+        { "0.4.0", DROPPED | DIVERGES, "alert|joined|list|" ESCALATION, is_rate_limited_by_new_message, "the rate limits in quiet apply to more kinds of notification" },
         { "0.5.0", REWORDED, "signal", NULL, "signals have clearer wording" },
         { "0.7.0", REWORDED, "operator", NULL, "messages to operators have a short subject and clearer wording" },
-        { "0.5.0", MOVED | DROPPED | REWORDED | FIELD, "note|unanswered", has_confirmation_with_comment, "a customer's yes needs no answer" },
+        { "0.5.0", MOVED | DROPPED | REWORDED | FIELD, "note|unanswered", has_confirmation_with_comment, "a customer's confirmation needs no reply" },
         { "0.5.0", MOVED, "commitment-due", is_for_manager, OVERDUE_RULE },
         { "0.5.0", MOVED, "unresolved", is_for_manager, OVERDUE_RULE },
         { "0.5.0", MOVED | DROPPED, "unanswered", customer_wants_answer_or_rejects, OVERDUE_RULE },
         { "0.5.0", ADDED | DROPPED | MOVED | FIELD, "did-you-meet|appointment|how-it-ended|resolution-due|unresolved|resolve_by|due", has_event_preserving_appointment, "a contact, a plan or a new complaint does not end an upcoming appointment" },
         { "0.5.0", DROPPED, "customer-received|customer-tried|customer-update|customer-resolved", has_declined_contact, "a request for no contact stops automatic messages" },
-        { "0.6.0", MOVED | FIELD | DIVERGES, "alert-failed|help-needed|help-told|window-missed|waiting-list|level|due", has_failed_alert, "an undelivered alert causes a notice, and brings no step forward" },
-        { "0.6.0", MOVED | CASELESS, "review", is_moved_review, "a review moves with absences, departures and the customer's case" },
+        { "0.6.0", MOVED | FIELD | DIVERGES, "alert-failed|help-needed|help-told|window-missed|waiting-list|level|due", has_failed_alert, "an undelivered alert causes a notice instead of an early escalation" },
+        { "0.6.0", MOVED | CASELESS, "review", is_moved_review, "a review is reassigned when its reviewer is away or leaves, or when the customer's case is reassigned" },
         { "0.6.0", DROPPED, "review", is_reassigned, "the owner of the customer's case is the reviewer" },
-        { "0.6.0", MOVED | DROPPED | FIELD, "how-it-ended|resolution-due|unresolved|unanswered|due", was_silenced, "a silence also holds the reminders of contacted cases" },
+        { "0.6.0", MOVED | DROPPED | FIELD, "how-it-ended|resolution-due|unresolved|unanswered|due", was_silenced, "a silence also pauses the reminders of contacted cases" },
         { "0.6.0", ADDED | DROPPED, "commitment-settled|closed", has_undo_and_amendment, "an undone amendment is reported with the outcome, not as a commitment" },
         { "0.6.0", ADDED | LISTED | REWORDED, LINES "|review|too-old", is_in_new_summary, "the daily summary has one line for each overdue case, and reports a held escalation" },
         { "0.6.0", ADDED | READDRESSED | FIELD | DIVERGES, ESCALATION "|" LINES "|alert|lost|outcome-questioned|owner", concerns_replacing_manager, "a manager who has left is replaced by their own manager" },
-        { "0.6.0", ADDED, "outcome-check", has_earlier_loss, "the manager hears of later actions in a lost case" },
-        { "0.6.0", MOVED | DROPPED, LINES "|" NOTES "|list|lost|outcome-questioned|resolution-due|how-it-ended", has_readdressed_delivery, "a message goes to whoever has the role when it leaves" },
-        { "0.6.0", ADDED | DROPPED, NOTES, has_message_avoiding_team_channel, "notes prefer a private channel" },
+        { "0.6.0", ADDED, "outcome-check", has_earlier_loss, "the manager is notified of later actions in a lost case" },
+        { "0.6.0", MOVED | DROPPED, LINES "|" NOTES "|list|lost|outcome-questioned|resolution-due|how-it-ended", has_readdressed_delivery, "a notification goes to whoever has the role when it is sent" },
+        { "0.6.0", ADDED | DROPPED, NOTES, has_message_avoiding_team_channel, "notes are sent to a private channel if the recipient has one" },
         { "0.6.0", REWORDED, NOTES "|lost|outcome-*|reopened|handed-over|commitment-due", is_redacted, "a message quotes only what its readers may see" },
-        { "0.6.0", ADDED | DROPPED, "contacted|closed|list", has_escalation_to_webhook, "a manager's webhook learns at once that an escalation is over" },
-        { "0.6.0", MOVED | CASELESS, "signal", has_silent_young_source, "a source's silence is noticed after four days of history, not two weeks" },
+        { "0.6.0", ADDED | DROPPED, "contacted|closed|list", has_escalation_to_webhook, "a manager's webhook is notified as soon as an escalation ends" },
+        { "0.6.0", MOVED | CASELESS, "signal", has_silent_young_source, "detecting a silent source needs four days of history instead of two weeks" },
         { "0.6.0", ADDED | LISTED | REWORDED, "outcome-check", has_outcome_check_on_team_channel, "a manager with only a team channel gets the outcomes to check" },
-        { "0.6.0", ALLOWED | DIVERGES, "there is no message from the customer to mark", has_customer_rejection, "a no can be recorded without a message" },
-        { "0.6.0", ALLOWED | DIVERGES, "this outcome needs a contact: nobody has reached the customer yet", latest_event_has_lost_outcome, "a loss needs no contact" },
-        { "0.6.0", ALLOWED | DIVERGES, "the customer has been reached", is_closed_as_unreachable, "unreachable counts the attempts since the last contact" },
-        { "0.6.0", ADDED | DROPPED | FIELD | DIVERGES, ESCALATION "|" SCHEDULE "|reached|contacted|list|unanswered|how-it-ended|resolution-due|unresolved", has_event_from_reply, "a customer's reply to a rep's message is a contact" },
-        { "0.6.0", ADDED | DROPPED | FIELD, "outcome-check|unanswered|list|due", closing_question_reply_is_settled, "a reply to the closing question ends with the customer's yes; answered without a mark, it is an outcome to check" },
-        { "0.6.0", ADDED | LISTED, "outcome-check", has_reopened_loss, "the manager hears when a recovery ends a loss that the customer has reopened" },
+        { "0.6.0", ALLOWED | DIVERGES, "there is no message from the customer to mark", has_customer_rejection, "\"not resolved\" can be recorded without a message from the customer" },
+        { "0.6.0", ALLOWED | DIVERGES, "this outcome needs a contact: nobody has reached the customer yet", latest_event_has_lost_outcome, "a case can be closed as lost without a contact" },
+        { "0.6.0", ALLOWED | DIVERGES, "the customer has been reached", is_closed_as_unreachable, "the outcome unreachable counts only the attempts since the last contact" },
+        { "0.6.0", ADDED | DROPPED | FIELD | DIVERGES, ESCALATION "|" SCHEDULE "|reached|contacted|list|unanswered|how-it-ended|resolution-due|unresolved", has_event_from_reply, "a customer's reply to a rep's message counts as a contact" },
+        { "0.6.0", ADDED | DROPPED | FIELD, "outcome-check|unanswered|list|due", closing_question_reply_is_settled, "a customer's confirmation settles their earlier reply, and a reply that is answered but not marked is listed as an outcome to check" },
+        { "0.6.0", ADDED | LISTED, "outcome-check", has_reopened_loss, "the manager is notified when a lost customer reopens the case and is recovered" },
         { "0.6.0", DROPPED | FIELD | DIVERGES, "alert|state|outcome|responses|" ESCALATION "|" SCHEDULE, has_loss_with_amount, "a complaint after a partial loss opens a new case" },
         { "0.6.0", ADDED, "operator", NULL, "an operator who is away, has left or cannot be reached has a substitute" },
-        { "0.7.0", REWORDED, "*", is_redacted_with_customer_message, "a team channel reads a customer's message only for lack of a private channel" },
-        { "0.7.0", ADDED, "note", is_private_copy_of_rejection, "the words of a customer's no go to the private channel" },
-        { "0.7.0", MOVED | DROPPED | FIELD, "resolution-due|unresolved|list|resolve_by|due", has_kept_extension, "keeping a commitment or appointment leaves the resolution deadline where it is" },
+        { "0.7.0", REWORDED, "*", is_redacted_with_customer_message, "a customer's message goes to a team channel only if the recipient has no private channel" },
+        { "0.7.0", ADDED, "note", is_private_copy_of_rejection, "the text of a \"not resolved\" reply goes to the private channel" },
+        { "0.7.0", MOVED | DROPPED | FIELD, "resolution-due|unresolved|list|resolve_by|due", has_kept_extension, "keeping a commitment or appointment does not move the resolution deadline" },
         { "0.7.0", REWORDED, ESCALATION "|alert|alert-failed|joined|changed|claimed|reopened", has_appointment_since_contact, "messages name the appointment or the real deadline, not the end of the pause" },
-        { "0.7.0", ADDED, "loss-undone", has_earlier_loss, "an undone loss is withdrawn at once" },
+        { "0.7.0", ADDED, "loss-undone", has_earlier_loss, "the manager is notified as soon as a loss is undone" },
         { "0.7.0", MOVED | REWORDED, LINES "|review|too-old", is_in_shortened_summary, NO_REPEAT },
         { "0.7.0", DROPPED, "list", is_in_shortened_summary, NO_REPEAT },
         { "0.7.0", MOVED | REWORDED, LINES "|help-needed|reopened|review|too-old", summary_has_lost_obsolete_line, NO_OBSOLETE_LINE },
         { "0.7.0", DROPPED, "list", summary_has_lost_obsolete_line, NO_OBSOLETE_LINE },
-        { "0.7.0", REWORDED, ESCALATION, is_listed_at_its_deadline, "a summary counts a call as overdue from the instant of its deadline" },
+        { "0.7.0", REWORDED, ESCALATION, is_listed_at_its_deadline, "the daily summary counts a call as overdue as soon as its deadline is reached" },
         { "0.7.0", REWORDED, "alert|reminder|help-needed|window-missed|waiting-list", has_attempt_by_colleague, "an attempt is credited to whoever made it" },
-        { "0.7.0", REWORDED, "alert|appointment", is_listed_with_appointment, "a list's line names an appointment once" },
-        { "0.7.0", ADDED, "claimed", is_new_notice_to_former_owner, "whoever loses a case is told when next at work" },
-        { "0.7.0", ADDED, "claimed|contacted|closed|changed", was_worked_on_in_silence, "an owner who has worked on a silenced case hears what becomes of it" },
+        { "0.7.0", REWORDED, "alert|appointment", is_listed_with_appointment, "a grouped notification mentions each appointment only once" },
+        { "0.7.0", ADDED, "claimed", is_new_notice_to_former_owner, "the previous owner of a reassigned case is notified when they are next at work" },
+        { "0.7.0", ADDED, "claimed|contacted|closed|changed", was_worked_on_in_silence, "an owner who has worked on a silenced case is notified of changes to it" },
         { "0.7.0", ADDED | DROPPED | FIELD | DIVERGES, "alert|appointment|list|note|joined|did-you-meet|" ESCALATION "|owner|epoch", has_appointment_after_absence, "a case stays with an absent owner if its appointment follows their return" },
         { "0.7.0", MOVED | FIELD, ESCALATION "|paused|due", has_attempt_before_appointment, "an attempt does not end the wait for an appointment" },
         { "0.7.0", ADDED | DROPPED | FIELD | DIVERGES, "reopened|" ESCALATION "|owner", is_reopened_on_day_off, "cover_days_off also applies to reopened cases" },
-        { "0.7.0", ADDED | READDRESSED, "outcome-questioned", has_outcome_for_day_off_delegate, "a manager's delegate hears of a customer's no on a day off" },
-        { "0.7.0", MOVED | FIELD, "commitment|commitment-due|list|due", has_commitment_due_off_duty, "a commitment that is due on a day off is announced on the last working day" },
+        { "0.7.0", ADDED | READDRESSED, "outcome-questioned", has_outcome_for_day_off_delegate, "on a manager's day off, their delegate is notified of a \"not resolved\" reply" },
+        { "0.7.0", MOVED | FIELD, "commitment|commitment-due|list|due", has_commitment_due_off_duty, "the reminder for a commitment that is due on a day off is sent on the last working day before it" },
         { "0.7.0", MOVED | DROPPED | READDRESSED | FIELD, "note|unanswered|list|due", has_reply_for_day_off_delegate, "cover_days_off also applies to a customer's message" },
-        { "0.7.0", MOVED | DROPPED | READDRESSED, "did-you-meet", has_appointment_question_for_substitute, "the substitute is asked about an appointment that they had to keep" },
+        { "0.7.0", MOVED | DROPPED | READDRESSED, "did-you-meet", has_appointment_question_for_substitute, "the substitute is asked for the result of an appointment that they covered" },
         { "0.7.0", ADDED | DROPPED | FIELD | DIVERGES, "reopened|" ESCALATION "|owner", is_reopened_with_group_member, "a leaver's reopened case follows their group's assign setting" },
         { "0.7.0", ADDED, "note", has_request_for_substitute, SUBSTITUTE_ANSWERS },
         { "0.7.0", REWORDED, "lost", customer_wants_answer_or_rejects, "the notice of a loss quotes the customer's message" },
-        { "0.7.0", MOVED | DROPPED | LISTED | REWORDED | CASELESS, "*", scenario_has_long_outage, "messages that an outage has failed are sent again, and escalations wait for the alert" },
+        { "0.7.0", MOVED | DROPPED | LISTED | REWORDED | CASELESS, "*", scenario_has_long_outage, "notifications that failed during an outage are sent again, and escalations wait for the alert" },
         { "0.7.0", MOVED | DROPPED | REWORDED | FIELD, ESCALATION "|alert-failed|list|level|due|held", has_late_alert, "least_notice counts from the first message that reaches the owner" },
         { "0.7.0", MOVED | DROPPED | REWORDED | FIELD | DIVERGES, "alert|" ESCALATION "|" SCHEDULE, is_reopened_with_first_deadline, "a withdrawn case that reopens before its deadline resumes that deadline" },
-        { "0.7.0", FIELD, "overdue", was_too_old, "a too-old case is never overdue" },
+        { "0.7.0", FIELD, "overdue", was_too_old, "a case that was too old to alert is never overdue" },
 };
 static const BehaviourChange HELP = { "0.7.0", .applies = has_request_for_substitute, .text = SUBSTITUTE_ANSWERS };
-static const BehaviourChange QUEUE = { "0.4.0", .text = "the work queue has another order, and more kinds of work" };
+static const BehaviourChange QUEUE = { "0.4.0", .text = "the work queue is ordered differently and lists more kinds of work" };
 static const BehaviourChange APPOINTMENT = { "0.5.0", .applies = has_event_preserving_appointment, .text = "an upcoming appointment stays in the work queue" };
-static const BehaviourChange LAYOUT = { "0.5.0", .text = "mail and chat show the whole comment, all contact details and a contact that was made" };
-static const BehaviourChange JOINING = { "0.6.0", .applies = complaint_is_joined_by_other_id, .text = "a response joins the same person's complaint by phone, so later case numbers differ" };
+static const BehaviourChange LAYOUT = { "0.5.0", .text = "email and chat show the whole comment, all contact details and any contact so far" };
+static const BehaviourChange JOINING = { "0.6.0", .applies = complaint_is_joined_by_other_id, .text = "a response joins a complaint that the same person made by phone, so later case numbers differ" };
 static const BehaviourChange OVERDUE = { "0.6.0", .text = "a passed deadline is marked as overdue" };
-static const BehaviourChange PROGRESS = { "0.7.0", .text = "a summary says whether a call was tried and who had no chance, and an overdue resolution names the day" };
-static const BehaviourChange FIGURES = { "0.7.0", .text = "reports and digests count a loss in its own period and everyone who was asked, spell out times, and name no top topic for one mention" };
-static const BehaviourChange PRESENTATION = { "0.6.0", .text = "comments, scores, a chat's summary and a room's times are shown differently" };
+static const BehaviourChange PROGRESS = { "0.7.0", .text = "the daily summary reports attempts and the reasons for missed deadlines, and gives the date of an overdue resolution" };
+static const BehaviourChange FIGURES = { "0.7.0", .text = "reports and digests have corrected figures for lost revenue, confirmations, times and the top topic" };
+static const BehaviourChange PRESENTATION = { "0.6.0", .text = "comments, scores, summaries in chat and times in team channels are formatted differently" };
 static const BehaviourChange WORDING = { CLOSEDLOOP_VERSION, .text = "the built-in wording is different" };
 /* clang-format on */
 
