@@ -776,3 +776,14 @@ def punctuation_stays_as_written(difference):
         return False
     before, after = (re.sub("[\"'`‘’]", "'", text) for text in (difference.before, difference.after))
     return before == after
+
+
+# ---- Tasks
+
+@intended()
+def task_names_its_author(difference):
+    """The title of a task names the colleague who assigned it."""
+    if not (difference.old and difference.new) or difference.record.get("kind") not in ("commitment", "list"):
+        return False
+    is_text = re.match(r"title|body|payload\b", difference.path)
+    return is_text and any(re.search(r"\brefer\b", line) for line in difference.history) and numbers_in(difference.before) == numbers_in(difference.after)
