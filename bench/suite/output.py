@@ -47,7 +47,7 @@ def sizing_text(found: dict[str, Pair]) -> str:
         lines.append(f"| {day:,} | {second:,.1f} | {(second / alone.median('read') + work / alone.median('rate')) * 100:,.1f}% | "
                      f"{work / rate * 100:,.1f}% | {databases} | {databases * each} | {2 * databases * each} | "
                      f"{day * 30 * unhappy * life * flat[max(flat)][1].median('bytes') / 1e9:,.1f} |")
-    return "\n".join(lines) + "\n"
+    return "\n".join(lines)
 
 
 def machine() -> str:
@@ -96,7 +96,7 @@ def missed_text(found: Results) -> str:
                 _, _, measured, ratio, budget, _ = row.cells()
                 lines.append(f"| {what} | {database} | {f'{ratio} x' if budget.endswith('x') else measured} | {budget} |")
     return "\n".join([f"This release misses {len(lines)} of its {budgets} budgets:", "",
-                      "| Measure | Database | Measured | Budget |", "|---|---|--:|--:|", *lines, ""])
+                      "| Measure | Database | Measured | Budget |", "|---|---|--:|--:|", *lines])
 
 
 def results_text(found: Results, rounds: int, missing: list[str]) -> str:
@@ -106,16 +106,16 @@ def results_text(found: Results, rounds: int, missing: list[str]) -> str:
         "# Benchmark results",
         f"Written by `bench/run --page` on {time.strftime('%F')}; see the [method](README.md#method). Medians of {rounds} rounds.",
         f"{machine()}; {versions()}.", *([f"Not measured: {', '.join(missing)}."] if missing else []),
+        "## Missed budgets", missed_text(found),
         "## SQLite", table_markdown(list(rows_make(found))),
-        "## PostgreSQL", f"PostgreSQL {server} with {settings}.", table_markdown(list(shared_rows(found)))]) + "\n"
+        "## PostgreSQL", f"PostgreSQL {server} with {settings}.", table_markdown(list(shared_rows(found))),
+        "## Sizing, extrapolated", sizing_text(found)]) + "\n"
 
 
 def pages_write(found: Results, rounds: int, missing: list[str]) -> None:
     if needed := MANUAL_PARTS.intersection(missing):
         raise RuntimeError(f"cannot write the pages yet: run --only {','.join(sorted(needed))} with the same build and options")
     marks_fill("bench", key_figures_text(found))
-    marks_fill("bench missed", missed_text(found))
-    marks_fill("bench on paper", sizing_text(found))
     (ROOT / "bench/results.md").write_text(results_text(found, rounds, missing), encoding="utf-8")
 
 
