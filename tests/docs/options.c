@@ -85,15 +85,21 @@ static void rows_print(const Chapter *chapter, RowPrint print)
 }
 
 /* Text is the default type, also of a list's items, and is not named. Nor is a type that the default shows. */
+static Text without_type(Text value, const char *type)
+{
+        must(text_starts(value, text_from(type)));
+        return text_from_offset(value, strlen(type));
+}
+
 static void markdown_row_print(const Option *o, Text value)
 {
         const char *list = o->kind == OPTION_TEXTS ? "list" : "";
         if (o->kind == OPTION_TEXTS)
-                value = text_from_offset(value, strlen("list of texts"));
+                value = without_type(value, "list of strings");
         if (o->kind == OPTION_TEXT)
-                value = text_from_offset(value, MIN_OF(value.len, strlen("text; ")));
+                value = without_type(value, text_is(value, "string") ? "string" : "string; ");
         if (o->kind == OPTION_FLAG && o->fallback)
-                value = text_from_offset(value, strlen("boolean; "));
+                value = without_type(value, "boolean; ");
         printf("- `%s`: %s.", o->path, o->sentence);
         if (*list || value.len > 0)
                 printf(" *(%s%s)*", list, value.data);
