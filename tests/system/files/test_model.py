@@ -196,7 +196,7 @@ def test_untidy_files_train_the_same_model_and_each_row_is_predicted(env: Env) -
 
     file.write_text(table([("comment", "bad"), *((c, "no") for c in comments(GOOD))]))
     refused = run(*training)
-    assert refused.returncode == 65 and "one-sided" in refused.stderr and model.read_bytes() == tidy
+    assert refused.returncode == 65 and "unbalanced" in refused.stderr and model.read_bytes() == tidy
     file.write_text(table([("comment", "bad"), *[("対応が悪かった", "yes"), ("ありがとう", "no")] * 20]), "shift_jis")
     assert "save it as UTF-8" in run(*training).stderr
     assert "would overwrite" in run(*training[:-1], file).stderr
