@@ -42,7 +42,7 @@ static void each_language_finds_threats_and_spares_innocent_uses(void **state UN
 static void the_sentence_with_the_threat_is_returned_as_written(void **state UNUSED)
 {
         assert_text(threat_find(finder, TEXT("It cost 9.99. Fine! At 12.50 I’LL  CANCEL\nThanks."), arena),
-                    "At 12.50 I'LL CANCEL");
+                    "At 12.50 I’LL  CANCEL");
         assert_text(threat_find(finder, TEXT("You cancelled my appointment, so I'm going elsewhere."), arena),
                     "You cancelled my appointment, so I'm going elsewhere");
         assert_null(threat_find(finder, TEXT("...?! \n"), arena).data);

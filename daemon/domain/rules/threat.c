@@ -86,9 +86,10 @@ Text threat_find(const ThreatFinder *finder, Text comment, Arena *scratch)
         for (Text rest = comment; rest.len > 0;) {
                 if (comment.len - rest.len > END_BYTES && rest.len > END_BYTES)
                         rest = text_from_offset(rest, text_cut(rest, rest.len - END_BYTES).len);
-                const Text sentence = text_trim(typography_normalize(scratch, sentence_take(&rest)));
-                if (sentence.len > 0 && is_threat(finder, text_unaccent(sentence, scratch), scratch))
-                        return sentence;
+                const Text sentence = text_trim(sentence_take(&rest));
+                const Text normalized = text_trim(typography_normalize(scratch, sentence));
+                if (normalized.len > 0 && is_threat(finder, text_unaccent(normalized, scratch), scratch))
+                        return arena_text(scratch, sentence);
         }
         return TEXT_NONE;
 }
