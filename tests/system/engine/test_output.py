@@ -54,7 +54,7 @@ def test_cases_show_the_customers_name_and_the_readers_time(env: Env):
                               check=True).stdout
 
     shown = said("cases")
-    assert "Maria Silva" in shown and "\u201cBob by Mon 09 00\u2026\u201d" in shown and "(#77)" not in shown, shown
+    assert "Maria Silva" in shown and " Bob by Mon 09:00\u2026" in shown and "(#77)" not in shown, shown
     assert max(map(len, shown.splitlines())) <= 80, shown
     for verb in ("cases", "case 1", "when 1", "deliveries"):
         assert "-03:00" in said(verb) or Path("/etc/localtime").resolve().name != "UTC", (verb, said(verb))

@@ -59,7 +59,7 @@ def check_page(company: Company) -> None:
     reused = form.submit(name="Kim", comment="Cold")
     assert reused.status == 409 and "Case #6 has been opened" in reused.submit(name="Kim").text
 
-    case = company.page("ben").follow("Zoë b").text
+    case = company.page("ben").follow("Zoë <b>").text
     assert all(words in case for words in ("Rita Sand entered the complaint", "& two")) and "survey" not in case
     own = company.page("ana", "new").submit(name="Maria", comment="Still cold", customer="Maria")
     assert "Added to the customer's case #1" in own.text
