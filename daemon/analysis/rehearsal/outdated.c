@@ -833,7 +833,7 @@ static const BehaviourChange CHANGES[] = {
         { "0.6.0", ALLOWED | DIVERGES, "this outcome needs a contact: nobody has reached the customer yet", latest_event_has_lost_outcome, "a case can be closed as lost without a contact" },
         { "0.6.0", ALLOWED | DIVERGES, "the customer has been reached", is_closed_as_unreachable, "the outcome unreachable counts only the attempts since the last contact" },
         { "0.6.0", ADDED | DROPPED | FIELD | DIVERGES, ESCALATION "|" SCHEDULE "|reached|contacted|list|unanswered|how-it-ended|resolution-due|unresolved", has_event_from_reply, "a customer's reply to a rep's message counts as a contact" },
-        { "0.6.0", ADDED | DROPPED | FIELD, "outcome-check|unanswered|list|due", closing_question_reply_is_settled, "a customer's confirmation settles their earlier reply, and a reply that is answered but not marked is listed as an outcome to check" },
+        { "0.6.0", ADDED | DROPPED | FIELD, "outcome-check|unanswered|list|due", closing_question_reply_is_settled, "once a customer confirms, their earlier reply needs no action; a reply that was answered but not marked yes or no is listed for review" },
         { "0.6.0", ADDED | LISTED, "outcome-check", has_reopened_loss, "the manager is notified when a lost customer reopens the case and is recovered" },
         { "0.6.0", DROPPED | FIELD | DIVERGES, "alert|state|outcome|responses|" ESCALATION "|" SCHEDULE, has_loss_with_amount, "a complaint after a partial loss opens a new case" },
         { "0.6.0", ADDED, "operator", NULL, "an operator who is away, has left or cannot be reached has a substitute" },

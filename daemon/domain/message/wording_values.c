@@ -753,11 +753,11 @@ static void how_to_mark_put(Values *v)
         if (!(is_message || (facts->message == MESSAGE_UNANSWERED && takes_answer)) || (!facts->link.data && !by.data))
                 return;
         if (!takes_answer && facts->link.data) {
-                v->texts[WORDING_HOW_TO_MARK] = say(v, PHRASE("If the customer wants no more messages from us, open the case and record it."));
+                v->texts[WORDING_HOW_TO_MARK] = say(v, PHRASE("If the customer has asked us to stop sending messages, record this in the case."));
                 return;
         }
         if (!takes_answer) {
-                v->texts[WORDING_HOW_TO_MARK] = arena_join(v->arena, say(v, PHRASE("If the customer wants no more messages from us, record it:")),
+                v->texts[WORDING_HOW_TO_MARK] = arena_join(v->arena, say(v, PHRASE("If the customer has asked us to stop sending messages, record this:")),
                                                            TEXT("\n"), command(v, "mark", by, " --as stop"));
                 return;
         }

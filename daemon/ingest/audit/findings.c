@@ -135,7 +135,7 @@ static int rule_change_notify(const Audit *a, Txn *tx)
         return outbox_notify_operators(
                 tx, arena_textf(tx->arena,
                                 "the changed rules would flag earlier responses\nThe changed rules would "
-                                "flag " TEXT_F " of source \"" TEXT_F "\": " TEXT_F,
+                                "flag " TEXT_F " from source \"" TEXT_F "\". What to do: " TEXT_F,
                                 TEXT_ARG(buffer_text(&b)), TEXT_ARG(a->source->name), TEXT_ARG(replay_advice(a))));
 }
 

@@ -36,7 +36,7 @@ typedef struct Diagnoser {
 
 static const char *time_format(const Diagnoser *x, WallTime t)
 {
-        return wording_time(x->arena, &(Reader){ x->config->zone, NULL, true }, x->now, t, DAY_NEAR).data;
+        return wording_time(x->arena, &(Reader){ x->config->zone, NULL, true }, x->now, t, DAY_NEAR_AT).data;
 }
 
 static const char *shell_quote(const Diagnoser *x, Text word)

@@ -156,7 +156,7 @@ static bool digest_take(Request *q, const DigestSendArgs *a, const Config *confi
 {
         const Person *reader = roster_person(&config->roster, a->person, now);
         if (!reader)
-                return request_fail(q, ERROR_NOT_FOUND, "there is no such person");
+                return request_fail(q, ERROR_NOT_FOUND, "there is no person \"" TEXT_F "\" in people.csv", TEXT_ARG(a->person));
         must(digest_kind_parse(a->of.data ? a->of : TEXT("week"), &ret->kind));
         WallTime from = WALL_NONE,
                  until = zone_day_begins(reader->zone, digest_last_end(ret->kind, zone_day(reader->zone, now)));

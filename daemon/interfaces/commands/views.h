@@ -136,8 +136,8 @@ static const char CASE[] =
         TIME_LINE("erased      ", "forgotten_at")
         "{?outcome}  outcome      {outcome}{?cause}, cause {cause}{/}"
         "{?outcome_questioned}; a commitment was declined, so confirm or correct it with closedloopctl amend {number}{/}\n{/}"
-        "{?customer_confirmed=yes}  confirmed    yes: the customer says that it is resolved\n{/}"
-        "{?customer_confirmed=no}  confirmed    no: the customer says that it is not resolved\n{/}"
+        "{?customer_confirmed=yes}  confirmed    yes: the customer says the problem is resolved\n{/}"
+        "{?customer_confirmed=no}  confirmed    no: the customer says the problem is not resolved\n{/}"
         "{*follow_ups}{?kind=help}  help         {who:person} was asked (event {event})\n{/}{?kind=commitment}  promised     {~}{what:log}: {who:person}, by {due_at:time} (event {event}){/}\n{/}"
         "{?kind=reply}  to answer    the customer has written (event {event}): {who:person}, by {due_at:time}\n{/}"
         "{?kind=did-you-meet}  planned      {who:person}, {due_at:time}\n{/}{/}"
@@ -166,10 +166,10 @@ static const char WHEN[] =
         "{?state=contacted}{?resolve_by}  resolve by   {resolve_by:time}" RESOLVE_MOVED "\n{/}{/}"
         "{?awaits_alert}  the owner's alert has not been delivered yet; these times assume delivery now\n{/}"
         "{?is_paused}  paused by an attempt or appointment until {paused_until:time}\n{/}"
-        "{*silence}  {~}held by silence {number} of {author:person} until {until:time}: {reason:log}{/}\n{/}"
+        "{*silence}  {~}held by {author:person}'s silence {number} until {until:time}: {reason:log}{/}\n{/}"
         "{?hands_over_at}  the case may be reassigned at {hands_over_at:time}; later steps are not shown\n{/}"
         "{?queued}  already queued\n{*queued}" STEP_LINE "{/}{/}"
-        "{?steps}  steps wait for the recipient's working hours unless marked \"any time\"\n"
+        "{?steps}  each step waits for the recipient's working hours unless marked \"any time\"\n"
         "{*steps}" STEP_LINE "{/}"
         "{;}  nothing{?queued} else{/}"
         " is scheduled{?state=closed}: the case is closed{/}{?state=contacted}: the customer has been reached{/}"
@@ -275,7 +275,7 @@ static const char ACT[] =
         "{?counts_as_attempt}: \"{counts_as_attempt}\" counts as an attempt under the case's policy (reached_by){/}"
         "{?reopened}; the case was reopened because the customer can now be reached{/}"
         "{?pauses=no}; escalation is not paused: the policy allows only {pauses_used:+pause}{/}"
-        "{?next_at}; escalation resumes at {next_at:time}{/}"
+        "{?next_at}; the next reminder or escalation is at {next_at:time}{/}"
         "{*stands_by}. This is due to event {event}, recorded by {caller}; --event {event} undoes that too{/}"
         "{?can_undo}\nWrong customer? Run closedloopctl undo {case.number}{?by!=administrator} --by {by}{/}{/}"
 
@@ -328,7 +328,7 @@ static const char DRILLS[] =
         "{;}no drills have been run yet\n{/}";
 
 static const char SIGNALS[] =
-        "{?data}{*data}{kind} {name:log}, found {found}\n  {~}{words}{/}\n{/}{;}no signals: nothing has gone silent, and no unit has changed unusually\n{/}";
+        "{?data}{*data}{kind} {name:log}, found {found}\n  {~}{words}{/}\n{/}{;}no signals: no source or account has gone silent, and no unit shows an unusual change\n{/}";
 
 #define CELL(figure) "{?" figure ".text}{" figure ".text:>14}{;}             -{/}"
 #define GROUP_NAME "{<person=17}{?name}{?by=rep}{name:person=17}{;}{name:name=17}{/}{;}(none){/}{/}"
@@ -552,16 +552,16 @@ static const char MAP_TEST[] =
 
 static const char STORY[] =
         "{*data}{%.}{?@=story,counterpart}{?number}"
-        "{?@=counterpart}\n---- {?is_won}{=The same kind of case, recovered}{;}{=The same kind of case, missed}{/}\n\n{/}"
+        "{?@=counterpart}\n---- {?is_won}{=A similar case that we recovered}{;}{=A similar case that missed its deadline}{/}\n\n{/}"
         "{customer}{?account}, {account}{/}: {ending} (#{number}, {year})\n"
         "{~2}{answer}{?comment}{?answer}: {/}{comment}{/}{/}\n\n"
         "{*steps}  {day:10} {time}  {~}{words}{?note} {note}{/}{/}\n{/}"
-        "{?left_out}  {=Steps left out: %left_out%.}\n{/}\n"
+        "{?left_out}  {=Steps not shown: %left_out%.}\n{/}\n"
         "{?numbers}{*numbers}{title}: {text}{,}{/}.\n{/}{?cause}{=Cause: %cause%.}\n{/}"
-        "{?callers}{=Thanks to %callers%.}\n{/}{?helpers}{=With help from %helpers%.}\n{/}"
+        "{?callers}{=Thanks to %callers%.}\n{/}{?helpers}{=Also involved: %helpers%.}\n{/}"
         "{?departments}{=The fix came from %departments%.}\n{/}"
-        "{?may_quote}{;}{=Names are masked: the customer has not agreed to be named.}\n{/}"
-        "{/}{/}{/}{?counterpart}{;}\n{=No counterpart was found within %days% days.}\n{/}{/}";
+        "{?may_quote}{;}{=Names are hidden because the customer hasn't agreed to be quoted.}\n{/}"
+        "{/}{/}{/}{?counterpart}{;}\n{=No similar case was found within %days% days.}\n{/}{/}";
 
 static const char TEST[] =
         "{*data}{*stories}{?passed}ok    {;}FAILS {/}{file}"

@@ -139,8 +139,8 @@ Diagnosis login_probe(Text url, Text user_header, const Proxy *proxy, Arena *are
         }
         if (response.body.len > 0 && memmem(response.body.data, response.body.len, user.data, user.len))
                 return (Diagnosis){ true,
-                                    arena_join(arena, TEXT("anybody can sign in as any person: "), request.url,
-                                               TEXT(" passes on a forged "), user_header),
+                                    arena_join(arena, TEXT("anyone can sign in as any user: "), request.url,
+                                               TEXT(" forwards a forged value of the header "), user_header),
                                     "Make the proxy set or clear this header; see the examples in docs/start/proxies.md." };
         return (Diagnosis){ .finding = arena_join(arena, request.url, TEXT(" does not accept a forged "), user_header) };
 }

@@ -210,7 +210,8 @@ static bool deadline_ask(InitRun *x)
                         "  8 working hours  due on %s at %02d:%02d, as only working hours count\n",
                         DAYS[(int)due.weekday], due.hour, due.minute);
         } else {
-                fprintf(x->prompt.out, "With 24 hours, a complaint on Friday at 15:00 is due on Saturday at 15:00.\n");
+                fprintf(x->prompt.out, "With a 24-hour deadline, a complaint received on Friday at 15:00 needs a call "
+                                       "by Saturday at 15:00.\n");
         }
         return prompt_ask(&x->prompt, &WINDOW, TEXT_NONE, &x->answers.window);
 }

@@ -66,7 +66,7 @@
         ARG_BY_REQUIRED ARG(CHOICE, channel, .choices = "phone|visit|email|chat", .about = "default: phone") \
         ARG(CHOICE, result, .choices = results, .about = "default: spoke for a contact, no-answer for an attempt") \
         ARG_NOTE ARG(TEXT, at, "TIME", .about = "2026-11-20T15:10:00+01:00, or \"Fri 15:10\" in the person's time zone") \
-        ARG(NUMBER, minutes, "N", .max = 24 * 60, .about = "working time spent")
+        ARG(NUMBER, minutes, "N", .max = 24 * 60, .about = "the time spent, in minutes")
 
 /* Actions on a case share command_action() and ActionArgs. Each also takes the case's number and an idempotency key.
  *     X(ID, name, help group, interfaces, EventKind, parameters, description, .example) */
@@ -94,7 +94,7 @@
         X(MARK, "mark", WORK, ANY, EVENT_CONFIRM, \
           ARG(CHOICE, as, .choices = "yes|no|stop", REQUIRED, .missing = "is required: yes, no or stop", \
               .about = "yes (resolved), no (not resolved; reopens the case) or stop (send no more messages)") ARG_BY, \
-          "record the customer's answer as yes, no or stop. Use it for a written reply, or for a no given by phone", .example = "12 --by ana --as no") \
+          "record the customer's answer as yes, no or stop. Use it for a written reply, or if they say by phone that the problem is not resolved", .example = "12 --by ana --as no") \
         X(UNSUBSCRIBE, "unsubscribe", WORK, ANY & ~REPLY, EVENT_UNSUBSCRIBE, ARG_BY ARG_NOTE, \
           "stop all messages to the customer's address. This also applies to later cases", \
           .example = "12 --by ana --note \"Asked by phone\"") \
@@ -131,7 +131,7 @@
         X(ESCALATE, "escalate", WORK, ANY & ~REPLY, EVENT_ESCALATE, \
           ARG(TEXT, note, "WHY", REQUIRED, .missing = "is required: say what the manager can help with", \
               .about = "what the manager can help with") ARG_BY, \
-          "ask the next manager for help now", .example = "12 --by ana --note \"Needs a refund\"") \
+          "ask the owner's manager for help now, or the next manager up", .example = "12 --by ana --note \"Needs a refund\"") \
         X(NOTE, "note", WORK, ANY, EVENT_NOTE, \
           ARG(TEXT, note, "TEXT", REQUIRED, .missing = "is required: give the text of the note", .about = "the text") ARG_BY, \
           "add a note to a case", .example = "12 --by ana --note \"Prefers mornings\"") \
@@ -158,9 +158,9 @@
           "wrong-person, already-handled, duplicate, not-a-complaint, unreachable", \
           .example = "12 --by ana --outcome recovered --cause billing") \
         X(AMEND, "amend", WORK, ANY, EVENT_AMEND, \
-          ARG(CHOICE, outcome, "OUTCOME", .choices = OUTCOME_NAMES, .about = "as for close; default: unchanged") \
+          ARG(CHOICE, outcome, "OUTCOME", .choices = OUTCOME_NAMES, .about = "the new outcome; default: unchanged") \
           ARG(TEXT, cause, "CAUSE", .about = "the root cause; an empty value removes it") \
-          ARG(AMOUNT, amount, "N", .about = "as for close; default: unchanged, or none if the outcome changes") ARG_BY ARG_NOTE, \
+          ARG(AMOUNT, amount, "N", .about = "the yearly revenue kept or lost; default: unchanged, or none if the outcome changes") ARG_BY ARG_NOTE, \
           "correct the outcome, cause or amount of a closed case. After a declined commitment, give the same outcome to confirm it", \
           .example = "12 --by ana --cause delivery") \
         X(UNDO, "undo", WORK, ANY, EVENT_UNDO, ARG_BY ARG_EVENT ARG_NOTE, \
@@ -188,7 +188,7 @@
               .about = "default: normal, or higher if a matching rule says so") \
           ARG(PERSON, owner, "PERSON", .about = "a person or group; default: chosen by the routes") \
           ARG(TEXT, key, "KEY", .about = "idempotency key: repeating the same key opens only one case"), \
-          "open a case for a complaint made by phone or in person. It joins or reopens the customer's current case, if any", \
+          "open a case for a complaint made by phone or in person. If the customer already has a case, the complaint is added to it, which may reopen it", \
           .view = OPENED, .route = { "cases", "openCase", "Opened", .is_post = true }, \
           .example = "--by ana --name \"Marta Reis\" --phone \"+44 20 7946 0958\" --comment \"Charged twice\"") \
         X(REVIEW_OPEN, "review open", WORK, CLI | WEB, OPEN_CASE, TASK, command_review_open, ReviewOpenArgs, \
@@ -231,7 +231,7 @@
           "list accounts by value at risk", .view = ACCOUNTS, .is_filtered = true, \
           .route = { "accounts", "listAccounts", "Account", .is_list = true }, .example = "--limit 10") \
         X(ACCOUNT, "account", FIND, CLI | API, READ_CASES, READ, command_account, AccountArgs, \
-          ARG(TEXT, name, "NAME", OPERAND, REQUIRED, .api_name = "name", .about = "letter case and spacing are ignored") ARG_LIMIT ARG_FOR, \
+          ARG(TEXT, name, "NAME", OPERAND, REQUIRED, .api_name = "name", .about = "the account's name; letter case and spacing are ignored") ARG_LIMIT ARG_FOR, \
           "show an account's people, cases and commitments", .view = ACCOUNT, .is_filtered = true, \
           .route = { "account", "getAccount", "Account" }, .example = "\"Acme Ltd\"") \
         X(CASE, "case", FIND, CLI | API, READ_CASES, READ, command_case, CaseArgs, ARG_CASE ARG_LIMIT ARG_SKIP, \
@@ -241,7 +241,7 @@
           ARG(TEXT, who, "WHO", OPERAND, EXPECTED, .about = "a case number, name, email address, phone number, customer ID or response ID") \
           ARG_LIMIT ARG_SKIP ARG(TEXT, response, "ID", OR, EXPECTED, .about = "only the survey response with this ID") \
           ARG(TEXT, customer, "ID", OR, EXPECTED, .about = "a customer, even if the ID looks like a case number") \
-          ARG(SINCE, since, "TIME", .unused_with = "who", .about = "search Kafka from this time, or for a past " \
+          ARG(SINCE, since, "TIME", .unused_with = "who", .about = "how far back to search Kafka: a time, or a " \
                                                                    "duration such as 2d; default: 7d"), \
           "explain why a customer has not been called. WHO is a case number, name, email address, phone number or ID. " \
           "A case is shown with every rule and route that was tried", .view = WHY, .example = "\"Marta Reis\" --since 30d") \
@@ -392,7 +392,7 @@
           "list unreadable records with the reason. --leave dismisses one", .view = DEAD_LETTERS, .example = "--limit 10") \
         X(REPLAY, "replay", OPERATIONS, CLI, ADMINISTER, TASK, command_replay, ReplayArgs, \
           ARG(NUMBER, number, "NUMBER", OPERAND, EXPECTED, .about = "one dead letter") \
-          ARG(TEXT, reason, "TEXT", OR, EXPECTED, .about = "the dead letters with this reason") \
+          ARG(TEXT, reason, "TEXT", OR, EXPECTED, .about = "only dead letters with this reason") \
           ARG(FLAG, all, NULL, OR, EXPECTED, .about = "all dead letters") \
           ARG(TEXT, source, "NAME", OR, EXPECTED, .about = "read this source's topic again") \
           ARG(TEXT, topic, "TOPIC", OR, EXPECTED, .about = "read this topic again") \
@@ -487,7 +487,7 @@
           ARG(LIST, kafka_property, "NAME=VALUE", .about = "a librdkafka property; repeatable") \
           ARG(TEXT, kafka_password_file, "FILE", .about = "a file with the SASL password") \
           ARG(TEXT, score, "PATH", .about = "the path of the score") \
-          ARG(TEXT, scale, "MIN-MAX", .about = "from worst to best: 1-5, 5-1 or \"bad|okay|good\"") \
+          ARG(TEXT, scale, "MIN-MAX", .about = "the scale, from worst to best: 1-5, 5-1 or \"bad|okay|good\"") \
           ARG(TEXT, threshold, "N", .about = "responses with this score or a worse one need a call, such as 6 for NPS") \
           ARG(TEXT, question, "TEXT", .about = "for exports with one row per question: words from the score " \
                                                "question, or \"all\" to use every row") \
@@ -520,7 +520,7 @@
           ARG(TEXT, smtp, "URL", .about = "the mail server: smtp://HOST:PORT or smtps://HOST:PORT") \
           ARG(TEXT, smtp_user, "NAME", .about = "the user name for the mail server") \
           ARG(TEXT, smtp_password_file, "FILE", .about = "a file with the mail server's password") \
-          ARG(TEXT, time_zone, "ZONE", .about = "such as Europe/Berlin; default: this machine's") \
+          ARG(TEXT, time_zone, "ZONE", .about = "the time zone, such as Europe/Berlin; default: this machine's") \
           ARG(TEXT, window, "TIME", .about = "the response deadline, such as \"8 working hours\"; default: 24h") \
           ARG(TEXT, hours, "HOURS", .about = "when reminders and escalations are sent, such as \"Mo-Fr 09:00-17:00\"; default: always") \
           ARG(FLAG, alert_recent, .about = "also send alerts for responses from the last three days that are " \
@@ -563,7 +563,7 @@
           ARG(TEXT, scale, "MIN-MAX", .about = "the scale of that column, from worst to best") \
           ARG(TEXT, max_score, "N", .about = "this score and worse ones count as dissatisfied") ARG_CONFIG("DIR") \
           ARG(TEXT, source, "NAME", .about = "the source whose responses are read") \
-          ARG(SINCE, since, "TIME", .about = "read Kafka from this time, or for a past duration such as 2d"), \
+          ARG(SINCE, since, "TIME", .about = "how far back to read Kafka: a time, or a duration such as 2d"), \
           "train a text model and cross-validate it. Labels come from a column (several in a cell: a|b), from scores, " \
           "or from the causes of closed cases", .view = MODEL_TRAIN, \
           .example = "--file comments.csv --text comment --label topic --output topics.model") \

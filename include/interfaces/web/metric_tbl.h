@@ -19,7 +19,7 @@
         X(CASES_OVERDUE, "cases_overdue", GAUGE, NULL, NULL, NULL, \
           "Open cases whose deadline has passed.") \
         X(INCONSISTENCIES, "inconsistencies", GAUGE, "kind", NULL, NULL, \
-          "Stranded work: cases_without_step, steps_overdue, steps_too_far, deliveries_without_attempt.") \
+          "Work that is stuck, by kind: cases_without_step, steps_overdue, steps_too_far, deliveries_without_attempt.") \
         X(FIRST_CONTACT, "first_contact_seconds", HISTOGRAM, NULL, NULL, CONTACT, \
           "Time from response to first contact.") \
         X(FIGURE, "figure", GAUGE, "figure", "part", NULL,                                                             \
@@ -27,11 +27,11 @@
         X(RUNGS, "rungs_total", COUNTER, "message", NULL, NULL, \
           "Escalation steps executed, by message.") \
         X(RUNG_LATENESS, "rung_lateness_seconds", HISTOGRAM, NULL, NULL, LATENESS, \
-          "Lateness of escalation steps.") \
+          "Delay between an escalation step's due time and its execution.") \
         X(DELIVERIES, "deliveries_total", COUNTER, "channel", "result", NULL, \
           "Delivery attempts.") \
         X(POSSIBLE_REPEATS, "possible_repeats_total", COUNTER, "channel", NULL, NULL, \
-          "Messages resent after an unknown result.") \
+          "Messages sent again because it was unknown whether they had arrived.") \
         X(CHANNEL_UP, "channel_up", GAUGE, "channel", NULL, NULL, \
           "1 if the channel's receiver is working.") \
         X(DELIVERY_SECONDS, "delivery_seconds", HISTOGRAM, "channel", NULL, DELIVERY, \
@@ -47,7 +47,7 @@
         X(CONSUMER_LAG, "consumer_lag_messages", GAUGE, "topic", "partition", NULL, \
           "Unread Kafka records.") \
         X(GAP_RECORDS, "gap_records_total", COUNTER, "topic", "partition", NULL, \
-          "Records that Kafka deleted unread.") \
+          "Records that Kafka deleted before they were read.") \
         X(OFFSET_CONFLICTS, "offset_conflicts_total", COUNTER, NULL, NULL, NULL, \
           "Batches dropped because another process had moved the offset.") \
         X(STORE_COMMIT, "store_commit_seconds", HISTOGRAM, NULL, NULL, COMMIT, \
@@ -55,7 +55,7 @@
         X(RELOAD_SUCCESSFUL, "config_last_reload_successful", GAUGE, NULL, NULL, NULL, \
           "1 if the last reload was accepted.") \
         X(INSTANCES, "instances", GAUGE, NULL, NULL, NULL, \
-          "With PostgreSQL: running instances, as seen from here.") \
+          "With PostgreSQL: the number of running instances that this one can see.") \
         X(CONFIG_DIFFERS, "config_differs", GAUGE, NULL, NULL, NULL, \
           "With PostgreSQL: 1 if this instance's files are not the active configuration.") \
         X(CLOCK_SKEW, "clock_skew_seconds", GAUGE, NULL, NULL, NULL, \
@@ -73,15 +73,15 @@
         X(CLOCK_JUMP, "clock_jump_total", COUNTER, NULL, NULL, NULL, \
           "Clock jumps larger than clock.step, including those suspected at startup.") \
         X(RUNGS_HELD, "rungs_held", GAUGE, NULL, NULL, NULL, \
-          "Cases whose due steps are held by a suspect clock.") \
+          "Cases whose escalation is on hold because the clock may be wrong.") \
         X(POISON, "poison_records", GAUGE, NULL, NULL, NULL, \
-          "Records that crash the service and await an operator's decision.") \
+          "Records that crashed the service and are waiting for an operator's decision.") \
         X(DRILL_FAILED, "drill_failed", GAUGE, NULL, NULL, NULL, \
           "1 if the last drill has not reached its owner.") \
         X(AUDIT_MISSING, "audit_missing", GAUGE, "source", NULL, NULL, \
-          "Flagged responses that reached nobody, until repaired or dismissed.") \
+          "Flagged responses that reached nobody and have not been repaired or dismissed.") \
         X(AUDIT_WARNINGS, "audit_warnings", GAUGE, "source", NULL, NULL, \
-          "Warnings from the last audit that too many responses trigger no alert.") \
+          "Number of warnings in the last audit about responses that did not trigger an alert.") \
         X(AUDIT_AGE, "audit_age_seconds", GAUGE, "source", NULL, NULL, \
           "Time since the last complete audit, or since the source was configured.") \
         X(DEATHS, "deaths_in_a_row", GAUGE, NULL, NULL, NULL, \

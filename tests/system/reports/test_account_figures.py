@@ -68,7 +68,7 @@ def test_an_earlier_loss_is_named_and_linked(env: Env) -> None:
     form = " ".join(company.page("ana", "cases").follow("Al").text.split())
     assert "Annual revenue (if not the full €46,170)" in form and "not the value of a refund" in form
     company.ctl("close", number, "--by", "ana", "--outcome", "lost")
-    assert "Revenue lost€46,200 From earlier cases: €46,200" in " ".join(company.page("rita", "report").text.split())
+    assert "Revenue lost€46,200 Of that, from earlier cases: €46,200" in " ".join(company.page("rita", "report").text.split())
     assert company.page("ines", "cases", "period=30-days&figure=lost_earlier").customers() == ["Al"]
     assert {group["name"]: group["lost_earlier"]["value"] for group in company.ctl("report", "--by", "account")["groups"]} == {ACME: 46170, "Other": 0}
 
