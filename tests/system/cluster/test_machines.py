@@ -137,7 +137,7 @@ def test_a_change_counts_when_all_have_it_and_what_was_replaced_does_not_come_ba
     a.start()
     hire(a, "kim", "lee")
     assert said(a, "reload", "--yes").endswith(     # after a warning about the unused group
-        "by hand the files differ on b accepted: the configuration becomes active when every instance has it")
+        "assigned manually the files differ on b accepted: the configuration becomes active when every instance has it")
     company.alerts_reach("kim", "JP")
     hire(b, "kim", "lee")
     assert b.ctl("reload", "--yes")["loaded"]

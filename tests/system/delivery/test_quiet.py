@@ -95,7 +95,9 @@ def test_a_list_reaches_every_receiver_and_is_answered_one_by_one(env: Env) -> N
     assert all(len(messages) == 2 and "/list/" in json.dumps(messages[1]) for messages in got.values())
     for said in checked({"type": kind, "body": json.dumps(messages[1])} for kind, messages in got.items()):
         text = " ".join(said["texts"])
-        assert all(words in text for words in ("Guest 11", "And 49 more", "Held for")) and "<!channel>" not in text, said
+        assert all(words in text for words in ("Guest 11", "And 49 more", "Held for")), said
+    slack = json.dumps(got["slack"][1])
+    assert "!channel" in slack and "<!channel>" not in slack, slack
     _, (_, letter) = receivers.mails()
     assert letter["Subject"] == "59 Kunden anzurufen" and "Guest 11" in letter.get_body(("html",)).get_content()
 

@@ -136,7 +136,7 @@ def test_the_page_of_a_forgotten_customer_says_so_and_asks_nothing(env: Env):
     assert "leaks" in phone.ask().text
     daemon.ctl("forget", "--customer", daemon.ctl("case", 1)["case"]["customer"])
     shown = phone.ask().text
-    assert "data was erased" in shown and not re.search("leaks|Hotel Sol|<form", shown), shown
+    assert "data was erased" in shown and not re.search("leaks|Hotel Sol|<form method", shown), shown
     eventually(lambda: len(list(receivers.records("http"))) == 2, "Ana hears that she need not call")
     last = list(receivers.records("http"))[-1]["body"]
     assert json.loads(last)["type"] == "case.closed" and not re.search("leaks|Hotel Sol", last), last

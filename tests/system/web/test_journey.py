@@ -285,7 +285,7 @@ def a_manager_compares_the_nps_with_the_period_before(week: Week) -> None:
     week.home("joe")
     week.browser("follow", "Reports")
     row = next(line for line in week.browser("follow", "Scores").splitlines() if line.startswith("North\t"))
-    shown = [float(cell.replace("−", "-")) for cell in row.split("\t")[2:4]]
+    shown = [float(cell.replace("−", "-")) for cell in row.split("\t")[1:3]]
     for value, is_current in zip(shown, (True, False), strict=True):
         expected = nps([r for r in week.responses if (r["submitted_at"] >= instant_text(week.period_start)) == is_current], "North")
         assert abs(value - expected) <= .5, (row, expected)
