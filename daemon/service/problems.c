@@ -425,8 +425,7 @@ static void ended_problems_note_losses_and_audit(Service *s, ProblemNews *news)
                 [NOTICE_KAFKA_OTHER_CLUSTER] =
                         "unread responses that exist only on the previous cluster must be sent again",
                 [NOTICE_ID_CONFLICT] = "the source has changed; replay the conflicting responses to open their cases",
-                [NOTICE_WEBHOOK_REFUSED] = "webhooks are being accepted again; the platform must resend the "
-                                           "rejected ones",
+                [NOTICE_WEBHOOK_REFUSED] = "webhooks are accepted again; the platform must resend the rejected ones",
                 [NOTICE_WEBHOOK_PAGE] = "earlier notifications were not resent; see closedloopctl cases --open",
         };
         for (; news; news = news->next) {

@@ -558,7 +558,7 @@ def outage_delays_messages(difference):
 def reworded_notice_has_another_jitter(difference):
     """A notice's ID comes from its text, and the jitter of its retries from its ID. So a channel is probed at other moments."""
     messages = (json.loads(line) for line in difference.dump if line.startswith('{"record":"message"') and '"kind":"operator"' in line)
-    is_retried = any(message["attempts"] > 0 and "Delivery is retried until" in message["body"] for message in messages)
+    is_retried = any(message["attempts"] > 0 for message in messages)
     return has_temporary_failure(difference) and is_retried and difference.record["record"] != "reply"
 
 
@@ -786,4 +786,4 @@ def task_names_its_author(difference):
     if not (difference.old and difference.new) or difference.record.get("kind") not in ("commitment", "list"):
         return False
     is_text = re.match(r"title|body|payload\b", difference.path)
-    return is_text and any(re.search(r"\brefer\b", line) for line in difference.history) and numbers_in(difference.before) == numbers_in(difference.after)
+    return is_text and any(re.search(r"\brefers?\b", line) for line in difference.history) and numbers_in(difference.before) == numbers_in(difference.after)
