@@ -126,7 +126,8 @@ def title(record):
 
 class Comparer:
     def __init__(self, source, builds, is_exact, changes):
-        self.source, self.builds, self.is_exact, self.changes = source, builds, is_exact, changes
+        self.source, self.builds, self.is_exact = source, builds, is_exact
+        self.changes = sorted(changes, key=lambda change: change.diverges)
         self.history, self.dump, self.result = [], [], Comparison()
 
     @cached_property
@@ -144,8 +145,10 @@ class Comparer:
 
     def change_of(self, difference):
         """The intended change that explains it, if any. One after which the comparison goes on is preferred."""
-        found = (change for change in sorted(self.changes, key=lambda change: change.diverges) if change.applies(difference))
-        change = next(found, None)
+        change = next((change for change in self.changes if change.applies(difference)), None)
+        if change and not change.diverges:      # A new member recurs in thousands of records, and some conditions read the whole dump.
+            self.changes.remove(change)
+            self.changes.insert(0, change)
         if change:
             self.result.intended[change.name] += 1
             self.result.ended_by = change.name if change.diverges else ""
