@@ -787,3 +787,10 @@ def task_names_its_author(difference):
         return False
     is_text = re.match(r"title|body|payload\b", difference.path)
     return is_text and any(re.search(r"\brefers?\b", line) for line in difference.history) and numbers_in(difference.before) == numbers_in(difference.after)
+
+
+@intended()
+def why_says_at(difference):
+    """The reasons of `why` put "at" between a day and a time."""
+    is_reason = re.search(r"\.reasons\.\d+\.(reason|advice)$", difference.path) and isinstance(difference.after, str)
+    return is_reason and re.sub(r" at (?=\d\d:\d\d)", " ", difference.after) == difference.before
