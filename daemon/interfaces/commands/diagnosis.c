@@ -214,7 +214,7 @@ static void alerted_explain(const Diagnoser *x, const CaseOutlook *o)
         else
                 diagnosis_reason_set(x, "alerted", "%s was alerted %s, but %s", c->owner.data,
                                      time_format(x, c->told_at),
-                                     c->owner_is_group ? "no member has claimed the case" : "has not recorded a call");
+                                     c->owner_is_group ? "no member has claimed the case" : "has recorded no call");
         if (progress.stage == CALL_APPOINTMENT_CANCELLED)
                 x->d->reason = arena_textf(x->arena, "%s; the appointment was cancelled", x->d->reason.data);
         if (progress.stage == CALL_APPOINTMENT_UNRECORDED)

@@ -97,7 +97,7 @@ def test_cases_say_what_keeps_the_call_from_happening(env: Env):
     daemon.ctl(*shlex.split(reason(daemon, "Shay")["command"])[1:])
     routing = subprocess.run([CTL, "-s", daemon.socket, "why", "2"], capture_output=True, text=True, check=True).stdout
     assert "territory EMEA-* belongs to ben" in " ".join(routing.split())
-    assert "ana was alerted" in first_line(daemon, 5) and "has not recorded a call" in first_line(daemon, 5)
+    assert "ana was alerted" in first_line(daemon, 5) and "has recorded no call" in first_line(daemon, 5)
     daemon.ctl("attempt", 5, "--by", "ana", "--result", "voicemail")
     daemon.ctl("correct", 5, "--by", "ana", "--phone", "+1 415 555 0141")
     assert "attempt 1 was" in first_line(daemon, "(415) 555-0141")
