@@ -183,7 +183,7 @@ def test_the_examples_of_0_4_keep_working_and_an_open_customers_host_is_closed_o
         shop.main["customer_messages"]["url"] = care = f"http://localhost:{by_nginx}"
         shop.configure()
         shop.ctl("reload")
-        assert re.match("fault.*anybody can sign in", doctor(shop.daemon)["customer_messages.url"])
+        assert re.match("fault.*anyone can sign in", doctor(shop.daemon)["customer_messages.url"])
         shop.main["web"]["check_host"] = True
         shop.configure()
         shop.ctl("reload")
