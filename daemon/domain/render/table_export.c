@@ -33,6 +33,7 @@ typedef struct ExportColumn {
         const char *qualifier; /* follows the heading; may be NULL */
 } ExportColumn;
 
+/* Workbooks and scripts refer to the headings, so a heading stays when a page rewords its label. */
 static const ExportColumn OWNERS[] = {
         { PHRASE("Owner"), "name", CELL_NAME },
         { PHRASE("Open"), "open", CELL_WHOLE },
@@ -68,7 +69,7 @@ static const ExportColumn REPORT[] = {
         { PHRASE("Waiting"), "waiting", CELL_WHOLE },
         { PHRASE("Overdue"), "overdue", CELL_WHOLE },
         { PHRASE("Contacted on time"), "in_time.value", CELL_PERCENT },
-        { PHRASE("on time, excluding system delays"), "in_time_own.value", CELL_PERCENT },
+        { PHRASE("on time, without our delays"), "in_time_own.value", CELL_PERCENT },
         { PHRASE("to the first contact"), "wait.value", CELL_HOURS },
         { PHRASE("working time to the contact"), "working_wait.value", CELL_HOURS },
         { PHRASE("recovered"), "recovery.value", CELL_PERCENT },

@@ -191,3 +191,15 @@ def test_a_list_says_when_its_cases_have_more_deadlines_than_rows(env: Env) -> N
     company.ctl("contact", 1, "--by", "ana")
     listed = company.page("joe", "report").follow("100%")
     assert total(listed) == 5 and "counts 6 deadlines" in listed.text and company.ctl("report")["all"]["in_time"]["n"] == 6
+
+
+def test_the_export_keeps_the_headings_that_a_workbook_refers_to(env: Env) -> None:
+    company = Company(env).start(complaint("c1", "ana"))
+    released = ["Name", "Cases", "Waiting", "Overdue", "Contacted on time (%)", "On time, without our delays (%)", "To the first contact (h)",
+                "Working time to the contact (h)", "Recovered (%)", "Second score", "Revenue kept", "Lost or at risk", "Unresolved",
+                "Not closed, contacted in the last 7 days", "Not closed, contacted 7 to 29 days ago",
+                "Not closed, contacted 30 or more days ago", "To resolve (h)", "Resolved on time (%)", "Recovery confirmed (%)",
+                "Answered (%)", "Resolved the first time (%)", "Said no (%)", "Not asked (%)", "Missed resolution deadlines",
+                "Revenue lost", "Revenue lost in earlier cases"]
+    headings = list(spreadsheet(company.page("joe", "report", "by=rep&export").body)[0])
+    assert headings[:len(released)] == released
