@@ -12,13 +12,17 @@ import tempfile
 from contextlib import closing
 from pathlib import Path
 
-from harness.core import ROOT, Env, Skipped, answers, eventually
+from harness.core import ROOT, Env, Skipped, answers, eventually, free_port
+from harness.forms import Page
 from harness.machine import CACHE, RELEASES, UBUNTU, UNIT, Bare, Machine, Unavailable, apt_configure, checked, running_release
+from web.test_page import token
 
 from install.test_deployment import Pod, await_alert, servers
 
 PREVIOUS_RELEASE, PREVIOUS_SCHEMA = "f61a283a", 35
 DATABASE = "/var/lib/closedloop/closedloop.db"
+LINK_KEY = "/etc/closedloop/credentials/link-key"
+OLD_KEY, NEW_KEY = "old-" * 10, "new-" * 10
 BUILD_SECONDS_MAX = 1500
 EXPORTS = "export HOME=/root DEBIAN_FRONTEND=noninteractive " + " ".join(
     f"{name}={shlex.quote(os.environ[name])}" for name in ("CFLAGS", "DEB_BUILD_OPTIONS") if name in os.environ)
@@ -197,12 +201,19 @@ def test_a_clone_on_debian_13(env: Env):
 def test_the_previous_release_upgrades_to_the_package(env: Env):
     server = Server(env, running_release())
     server.copy_package()
+    web = f"127.0.0.1:{free_port()}"
+
+    def working_keys() -> list[str]:
+        return [key for key in (OLD_KEY, NEW_KEY) if Page(f"http://{web}/me/{token('ben', key=key)}").status == 200]
+
     checked(["git", "archive", "--prefix=old/", "-o", server.machine.file("/srv/old.tar"), PREVIOUS_RELEASE], cwd=ROOT)
     server.sh(f"""tar -xf old.tar; cd old; tests/deps build; make -j2 LTO= install
         systemd-sysusers; systemd-tmpfiles --create closedloop.conf; systemctl daemon-reload; cd /etc/closedloop
         sed -i 's|127.0.0.1:9092|{server.kafka.bootstrap}|; s|mode = "shadow";||' closedloopd.conf
         sed -i 's|survey-responses|{server.topic}|; s|= "latest"|= "earliest"|' sources.d/relationship.conf
         sed -i 's|smtp://127.0.0.1:25|{server.smtp}|' channels.d/company.conf
+        echo {OLD_KEY} | install -m 0400 /dev/stdin {LINK_KEY}
+        echo 'web = {{ listen = "{web}"; url = "https://loop.example.com"; key = {{ credential = "link-key" }}; }};' >>closedloopd.conf
         systemctl enable --now {UNIT}""")
     for customer in "Marta", "Omar":
         server.complain(customer)
@@ -225,4 +236,10 @@ def test_the_previous_release_upgrades_to_the_package(env: Env):
     server.complain("Lena")
     server.await_mail("ben", "Lena")
     assert len(server.subjects("ben")) == 3, "no alert is repeated"
+
+    assert server.sh(f"stat -c '%a %U:%G' {LINK_KEY}").strip() == "400 root:root"
+    assert working_keys() == [OLD_KEY] and server.ctl("reload")["restart_needed"] == []
+    server.sh(re.search(r"`(sudo sh -c .*chgrp.*?)`", (ROOT / "docs/operations/upgrading.md").read_text(encoding="utf-8"))[1])
+    server.sh(f"echo {NEW_KEY} >{LINK_KEY}")
+    assert server.ctl("reload")["restart_needed"] == [] and working_keys() == [NEW_KEY]
     server.await_escalation("Marta")
