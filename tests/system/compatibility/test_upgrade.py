@@ -282,16 +282,21 @@ def test_overdue_work_of_e0de7c00_reaches_the_manager(env, database, level):
     eventually(lambda: escalated() >= {1, 7, 8}, "the manager hears of all three")
 
 
-def test_the_migration_waits_until_the_instances_of_0_6_0_have_stopped(env):
-    """They cannot read this release's events, and would answer most links with 503."""
+@pytest.mark.parametrize(("release", "version", "schema"), [("5af6ffc4", "0.6.0", "34"), ("f61a283a", "0.7.0", "35")])
+def test_the_migration_waits_until_older_instances_have_stopped(env, release, version, schema):
+    """They cannot read this release's events or messages. They would answer links with 503, and stop reading Kafka."""
     def stop_the_old_one(site):
-        eventually(lambda: 'instance "old" still runs release 0.6.0' in env.logs(), "the new instance says what it waits for")
-        assert env.database.sql("SELECT schema_version FROM turn") == "34"
+        reason = f'instance "old" still runs release {version}'
+        eventually(lambda: reason in env.logs(), "the new instance says what it waits for")
+        by_hand = subprocess.run([CTL, "migrate-store", "--tables", "--postgresql", env.database.conninfo()], capture_output=True, text=True, check=False)
+        assert by_hand.returncode == 69 and reason in " ".join(by_hand.stderr.split())
+        assert env.database.sql("SELECT schema_version FROM turn") == schema
         env.database.sql("DELETE FROM instance WHERE name = 'old'")
 
-    site, _ = restored(env, "5af6ffc4", "postgresql", meanwhile=stop_the_old_one, more_sql=f"""
-        INSERT INTO public.instance VALUES (1, 1, 'crashed', '0.6.0', NULL, NULL, 1, 1, 2, 0), (2, 2, 'old', '0.6.0', NULL, NULL, 1, 1, {2**62}, 0);""")
-    assert len(site.query("accounts")) == 3
+    site, before = restored(env, release, "postgresql", meanwhile=stop_the_old_one, more_sql=f"""
+        INSERT INTO public.instance VALUES (1, 1, 'crashed', '{version}', NULL, NULL, 1, 1, 2, 0),
+                                           (2, 2, 'old', '{version}', NULL, NULL, 1, 1, {2**62}, 0);""")
+    assert len(site.query("accounts")) == len(before["output"]["accounts"]) > 0
 
 
 def test_cases_that_a_stalled_instance_of_0_6_0_opens_later_get_their_revenue_groups(env):

@@ -4,11 +4,7 @@
 
 #include <errno.h>
 
-enum {
-        MIGRATION_TRIES_MAX = 12,
-        /* Releases with an older schema reject events of this CASE_ENGINE. Raise it with that constant. */
-        ROLLING_UPGRADE_SCHEMA_MIN = 35,
-};
+enum { MIGRATION_TRIES_MAX = 12 };
 
 #define MAY_MIGRATE                                                                                        \
         "coalesce((SELECT pg_has_role(relowner, 'USAGE') FROM pg_class WHERE oid = to_regclass('turn')), " \
@@ -46,7 +42,8 @@ static void script_say(const Opening *o, Text script)
                   NULL);
 }
 
-/* Fails like an unreachable database, so that the daemon waits and tries again. */
+/* Releases with different schemas never run together, because the older one rejects stored values that it does not know.
+ * Fails like an unreachable database, so that the daemon waits and tries again. */
 static int older_instances_check(const Opening *o)
 {
         static const char SQL[] = "SELECT name, version FROM instance "
@@ -57,7 +54,7 @@ static int older_instances_check(const Opening *o)
                 return MIN_OF(r, 0);
         return db_refuse(o->store->db, -ENOTCONN,
                          "instance \"%s\" still runs release %s, which cannot share the database with this release. "
-                         "Stop all older instances, and the upgrade will continue",
+                         "Stop all older instances first",
                          PQgetvalue(running, 0, 0), PQgetvalue(running, 0, 1));
 }
 
@@ -72,7 +69,7 @@ static int migrate(const Opening *o)
         script_say(o, text_from(pgsql_turn_tables));
         pgsql_say(store->db, PGSQL_LOCK, NULL, NULL);
         int r = schema_look(o, &version);
-        if (r == 0 && version > 0 && version < ROLLING_UPGRADE_SCHEMA_MIN)
+        if (r == 0 && version > 0 && version < schema_version)
                 r = older_instances_check(o);
         if (r != 0)
                 return r;
