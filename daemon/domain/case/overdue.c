@@ -112,8 +112,8 @@ static bool same_message_was_sent_that_day(const LadderScene *scene, const Follo
 static bool manager_is_delegate(const LadderScene *scene, Arena *arena)
 {
         const Staff staff = ladder_staff(scene);
-        const Party substitute = substitute_find(&staff, scene->owner, COVERING_CURRENT_WORK, TEXT_NONE, arena).party;
-        return party_is_somebody(substitute) && text_equal(party_id(substitute), party_manager(scene->owner));
+        const Substitute found = substitute_find(&staff, scene->owner, COVERING_CURRENT_WORK, TEXT_NONE, arena);
+        return party_is_somebody(found.party) && text_equal(party_id(found.party), party_manager(scene->owner));
 }
 
 static StepList assignee_notice_plan(const LadderScene *scene, FollowUp *work, Arena *arena)
