@@ -24,7 +24,7 @@ KEY_FIGURES = (
     ("Memory with 100,000 open cases", "cases", "rss", "{:,.0f} MB"),
     ("Disk space per new case", "cases", "kb", "{:.1f} kB"),
     ("Report page over 100,000 cases", "search", "page_ms", "{:,.0f} ms"),
-    ("Upgrade of a million cases from 0.6.0", "migration", "seconds", "{:,.0f} s"),
+    ("Upgrade of a million cases from 0.7.0", "migration", "seconds", "{:,.0f} s"),
 )
 MANUAL_PARTS = {"post", "latency", "cases", "search", "migration", "instances", "flat"}     # for the key figures and the sizing table
 

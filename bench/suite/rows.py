@@ -159,7 +159,7 @@ def rows_make(found: dict[str, Pair]) -> Iterator[Row]:
         yield row("- peak memory, MB", pair, "rss_max", at_most=64)
         yield from alert_rows(found["fetch beside alerts"], "- alert p99 during later polls")
     if pair := found.get("migration"):
-        yield row("Migration of a million cases from release 0.6.0, s", pair, "seconds", at_most=300)
+        yield row("Migration of a million cases from release 0.7.0, s", pair, "seconds", at_most=300)
     if pair := found.get("assess"):
         yield row(f"Assessment of {ASSESSED[1]:,} CSV rows: responses/s (reference: {ASSESSED[0]:,} rows)", pair, "rate", at_least=10_000)
         yield row("- time, s", pair, "seconds", 1, times=15)

@@ -157,13 +157,13 @@ def measure_reload(b: Bench) -> Pair:
 
 
 def measure_migration(b: Bench) -> Pair:
-    """From the start until the daemon is ready, on the database of release 0.6.0 (schema 34)."""
+    """From the start until the daemon is ready, on the database of release 0.7.0 (schema 35)."""
     daemon, ours = b.daemon(b.topic("migration")), Figures()
     daemon.stop()
     daemon.client.store.unlink()
     daemon.client.store.touch(0o600)
     with closing(sqlite3.connect(daemon.client.store)) as store:
-        store.executescript((ROOT / "tests" / "upgrade" / "5af6ffc4" / "sqlite.sql").read_text(encoding="utf-8"))
+        store.executescript((ROOT / "tests" / "upgrade" / "f61a283a" / "sqlite.sql").read_text(encoding="utf-8"))
         seed, = store.execute("SELECT count(*) FROM cases").fetchone()
     cases = store_grow(daemon.client.store, math.ceil(1_000_000 / b.divisor / seed))
     os.sync()
