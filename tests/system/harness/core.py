@@ -613,6 +613,7 @@ class Books:
             group = customer if customer is not None and has_joins else f"response {identity}"
             self.expected[source, group].append(identity)
         self.group_of = {identity: group for group, ids in self.expected.items() for identity in ids}
+        self.group_of_number: dict[int, Optional[Customer]] = {}       # by case number, from the messages read so far
         self.count.flagged = len(self.flagged)
         self.count.expected_cases = len(self.expected)
 
@@ -623,7 +624,7 @@ class Books:
         taken: Counter = Counter()
         answered: Counter = Counter()
         ids: dict[tuple, set] = defaultdict(set)
-        alerted = set()
+        alerted, alerted_by_list = set(), set()
         for record in records:
             identity = record.get("headers", {}).get("webhook-id")
             if record["kind"] != "http" or identity is None:
@@ -640,29 +641,33 @@ class Books:
             if secret and record.get("body") is not None and not signature_is_right(record, secret):
                 self.count.strange.append(f"{identity}: wrong signature")
             message = self.message_read(record)
-            if message:
+            if message and "entries" in message["data"]:
+                if is_accepted and message["type"] == "cases.alerts":
+                    alerted_by_list.update(message["data"]["cases"])
+            elif message:
                 key = self.message_key(message)
                 if message["data"].get("rung", {}).get("number") not in set(repeating_rungs):
                     ids[key].add(identity)
                 if is_accepted and message["type"] == "case.opened":
                     alerted.add(self.group_of.get(message["data"]["response"]["id"]))
+        alerted.update(map(self.group_of_number.get, alerted_by_list))
         self.count.doubled += [key for key, seen in ids.items() if len(seen) > 1]
         self.count.lost += [group for group in self.expected if group not in alerted]
         self.count.alerted_cases = sum(group in alerted for group in self.expected)
         return self
 
     def message_read(self, record: dict) -> Optional[dict]:
-        """None: not a message about a case. One about no answer of ours is strange."""
+        """None: not a message about cases. One about no answer of ours is strange."""
         if record.get("body") is None:
             return None
         try:
             message = json.loads(record["body"])
             if message["type"] == "test":
                 return None
-            if message["type"] == "cases.summary":      # repeats cases every day, so an entry is checked but not counted
+            if "entries" in message["data"]:    # a list that grew, or a summary, repeats entries under a new id: none is doubled
                 for entry in message["data"]["entries"]:
                     self.message_read(record | {"body": json.dumps(entry)})
-                return None
+                return message
             said = message["data"]["response"]
             place = (said["topic"], said["partition"], said["offset"])
             known = self.flagged.get(said["id"])
@@ -675,14 +680,15 @@ class Books:
             return None
         if said["source"] != self.source or place != (known.topic, known.partition, known.offset):
             self.count.strange.append(f"\"{said['id']}\" is said to come from {said['source']} {place}")
+        self.group_of_number[message["data"]["case"]["number"]] = self.group_of.get(said["id"])
         return message
 
     @staticmethod
     def message_key(message: dict) -> tuple:
         data = message["data"]
         about = (data["response"]["id"], data.get("text")) if message["type"] == "case.updated" else ""       # a note has a text
-        rung = data.get("rung", {}).get("number")       # news of an event belong to no rung
-        return (data["case"]["id"], message["type"], rung, data["recipient"]["id"], about)
+        rung = data.get("rung", {})         # news of an event belong to no rung
+        return (data["case"]["id"], message["type"], rung.get("number"), rung.get("message"), data["recipient"]["id"], about)
 
     def add_store(self, store: sqlite3.Connection, is_drained: bool = True) -> Books:
         """A copy of the store. is_drained: everything produced should have been read by now."""

@@ -139,6 +139,38 @@ def test_counter_tells_each_joined_answer_apart(env: Env) -> None:
     count(produced, records, store(produced)).check()
 
 
+def test_counter_tells_two_messages_of_one_step_apart(env: Env) -> None:
+    produced = joined()
+    records = alerts(produced)
+    message = json.loads(records[0]["body"]) | {"type": "case.escalated"}
+    for name in "alert-failed", "help-needed":
+        message["data"]["rung"] = {"number": 2, "message": name}
+        records.append(received(json.dumps(message), name))
+    count(produced, records, store(produced)).check()
+    records.append(received(json.dumps(message), "again"))
+    assert len(count(produced, records, store(produced)).doubled) == 1
+
+
+def listed(kind: str, records: list[dict], shown: int) -> str:
+    entries = [json.loads(record["body"]) for record in records]
+    return json.dumps({"type": kind, "data": {"cases": [entry["data"]["case"]["number"] for entry in entries],
+                                              "entries": entries[:shown]}})
+
+
+def test_counter_reads_lists(env: Env) -> None:
+    produced = joined()
+    records, copy = alerts(produced), store(produced)
+    grouped, single = records[:3], records[3:]
+    refused = received(grouped[2]["body"], "d-2", 503)
+    count(produced, [*single, refused, received(listed("cases.alerts", grouped, 2), "list")], copy).check()
+    for other in received(listed("cases.alerts", grouped, 3), "list", 503), received(listed("cases.updates", grouped, 3), "list"):
+        got = count(produced, [*single, other], copy)
+        assert len(got.lost) == 3 and not got.strange
+    happy = next(record for record in produced if not unhappy(record.answer))
+    unexplained = received(listed("cases.updates", [received(alert(900, happy), "d-900")], 1), "list")
+    assert len(count(produced, [*records, unexplained], copy).strange) == 1
+
+
 def test_counter_sees_what_no_answer_explains(env: Env) -> None:
     produced = joined()
     happy = next(record for record in produced if not unhappy(record.answer))
