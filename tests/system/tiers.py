@@ -27,7 +27,7 @@ RELEASE = {"test_silent_loss:test_an_audit_waits_while_the_broker_throttles_it",
 
 # make check-release too: these repeat what CI runs, with another seed or database, an older release, a larger input or under valgrind.
 REPEATS = {*(f"test_interfaces:test_recorded_requests_have_the_same_results[{release}]"
-             for release in ("445de42b", "c5571813", "9ae739c9", "e0de7c00", "5af6ffc4")),
+             for release in ("445de42b", "c5571813", "9ae739c9", "e0de7c00", "5af6ffc4", "f61a283a")),
            "test_customer_messages:test_the_customer_has_the_last_word_and_a_kill_repeats_nothing[postgresql]",
            "test_silent_loss:test_operators_hear_once_of_single_records_and_the_daemon_stays_healthy[postgresql]",
            "test_pending_restart:test_no_link_is_sent_until_the_pages_are_served[postgresql]",

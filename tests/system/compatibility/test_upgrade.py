@@ -252,7 +252,23 @@ def test_from_f61a283a(env, database):
 
 
 @pytest.mark.parametrize("database", ["sqlite", "postgresql"])
-@pytest.mark.parametrize(("release", "days_later", "listed"), [("5af6ffc4", 0.5, [9, 12]), ("f61a283a", 0.8, [9, 12, 16])])
+def test_from_6f6068fa(env, database):
+    site, before = upgraded_with_links(env, "6f6068fa", database)
+    assert_conversation_continues(site, before)
+    team_link = re.search(r"/t/[-\w]+", before["team_messages"][-1])[0]
+    page = Page(f"http://{site.web}{team_link}").submit(("as", "vera"))
+    assert "The valve still drips" in page.text, "the link shows the message that the channel was sent"
+    page.submit(result="spoke")
+    assert not [work for work in site.query("case 15")["case"]["follow_ups"] if work["kind"] == "reply"]
+    assert site.query("accounts") == before["output"]["accounts"]
+    old, new = before["output"]["report --period all"]["all"], site.query("report --period all")["all"]
+    assert [old[key] for key in REVENUE] == [new[key] for key in REVENUE]
+    assert (site.query("case 18")["case"]["mode"], site.query("case 18")["case"]["overdue"]) == ("too-old", False)
+
+
+@pytest.mark.parametrize("database", ["sqlite", "postgresql"])
+@pytest.mark.parametrize(("release", "days_later", "listed"),
+                         [("5af6ffc4", 0.5, [9, 12]), ("f61a283a", 0.8, [9, 12, 16]), ("6f6068fa", 0.9, [9, 12, 16, 18])])
 def test_queued_messages_are_delivered_once(env, release, days_later, listed, database):
     """Case 14 has an alert and a note. A review, and the outcomes of the listed cases, wait for the morning."""
     site, _ = restored(env, release, database, days_later=days_later)

@@ -90,8 +90,7 @@ def database_dump(site: Installation, server: Postgres | None) -> str:
 
 
 def resolutions_play(site: Installation, kafka: Kafka) -> list[int]:
-    """For releases with customer messages. Case 7 gets a no and then a yes, 8 has its deadline extended twice, and 9, of the same
-    account as 7, is lost. Returns these numbers."""
+    """Case 7 gets a no and then a yes, 8 has its deadline extended twice, and 9, of the same account as 7, is lost. Returns these numbers."""
     accounts = {7: ("Hotel Sol", 12000), 8: ("Berg Tours", 3000), 9: ("Hotel Sol", 12000)}
     kafka.produce_lines("responses", [json.dumps(response(number) | {
         "customer": {"id": f"c-{number}", "name": "Tom Berg", "phone": f"+44 20 5550 010{number}"},
@@ -117,8 +116,8 @@ def clerk_replace(site: Installation, old: str, new: str) -> None:
 
 
 def complaints_play(site: Installation) -> list[int]:
-    """For releases with New case. Mia enters case 10 and a complaint that joins case 8, and then her ID passes to Nora. Case 10
-    gets an appointment, a message, and a reply that awaits an answer. Returns its number."""
+    """Mia enters case 10 and a complaint that joins case 8, and then her ID passes to Nora. Case 10 gets an appointment, a message,
+    and a reply that awaits an answer. Returns its number."""
     mia, nora = "Mia Wolf,mia@", "Nora Vik,nora@"
     clerk_replace(site, nora, mia)
     sent = len(list(site.receivers.records("http", "/sms")))
@@ -133,8 +132,8 @@ def complaints_play(site: Installation) -> list[int]:
 
 
 def teams_play(site: Installation, kafka: Kafka) -> list[int]:
-    """For releases with team channels and reviews. Cases 11 and 12 share an account: 11 is lost and erased, and 12 is closed without
-    a contact. Case 13 goes to the team channel. A review, and the alert and a note of case 14, stay queued. Returns these numbers."""
+    """Cases 11 and 12 share an account: 11 is lost and erased, and 12 is closed without a contact. Case 13 goes to the team channel.
+    A review, and the alert and a note of case 14, stay queued. Returns these numbers."""
     site.receivers.http("/busy", {"status": 429, "retry_after": 150})
     shared = {"territory": "UKI", "name": "Nord AG", "value": 8000}
     accounts = {11: shared, 12: shared, 13: {"territory": "10115"}, 14: {"territory": "West"}}
@@ -151,8 +150,8 @@ def teams_play(site: Installation, kafka: Kafka) -> list[int]:
 
 
 def replies_play(site: Installation, kafka: Kafka) -> list[int]:
-    """For releases in which a customer's reply is a contact. The customer of case 15 replies to Vera, who has only the team channel.
-    Case 16 is lost without a contact, and its amount is corrected. The customer of case 17 says no by phone. Returns these numbers."""
+    """The customer of case 15 replies to Vera, who has only the team channel. Case 16 is lost without a contact, and its amount is
+    corrected. The customer of case 17 says no by phone. Returns these numbers."""
     sent = len(list(site.receivers.records("http", "/sms")))
     kafka.produce("responses", [response(15) | {"customer": {"id": "c-15", "name": "Ida Falk", "phone": "+442055500115"},
                                                 "account": {"territory": "10115"}},
@@ -168,6 +167,13 @@ def replies_play(site: Installation, kafka: Kafka) -> list[int]:
     return [15, 16, 17]
 
 
+def history_play(site: Installation, kafka: Kafka) -> list[int]:
+    """The response of case 18 is a month older than the source's first start. Returns its number."""
+    kafka.produce("responses", [response(18) | {"submitted_at": instant_text(datetime.now(UTC) - timedelta(days=30))}])
+    eventually(lambda: site.query("cases --customer c-18"), "the old response has a case")
+    return [18]
+
+
 def record(env: Env, release: str, database: str = "sqlite") -> None:
     kafka = env.kafka()
     server = env.postgres() if database == "postgresql" else None
@@ -179,16 +185,12 @@ def record(env: Env, release: str, database: str = "sqlite") -> None:
     site.receivers.await_records(CASES)
     for action in ACTIONS:
         site.daemon.ctl(*action)
-    more = resolutions_play(site, kafka) if "customer_messages" in site.daemon.config.read_text() else []
-    more += complaints_play(site) if "clerk" in site.daemon.config.with_name("people.csv").read_text() else []
-    queries = [*QUERIES, *(f"case {number}" for number in more)]
+    numbers = [*resolutions_play(site, kafka), *complaints_play(site)]
     eventually(site.is_delivered, "all notifications are delivered")
     eventually(lambda: not server or not site.query("status")["instances"][0]["state"]["problems"], "passing problems have ended")
     output = {"status": site.query("status")}       # while all channels work, as they do after the upgrade
-    if "team = true" in site.daemon.config.read_text():
-        queries += [*(f"case {number}" for number in teams_play(site, kafka)), "reviews", "accounts", "report --period all", ALL_DELIVERIES]
-    if "cover_days_off" in site.daemon.config.read_text():
-        queries += [f"case {number}" for number in replies_play(site, kafka)]
+    numbers += [*teams_play(site, kafka), *replies_play(site, kafka), *history_play(site, kafka)]
+    queries = [*QUERIES, *(f"case {number}" for number in numbers), "reviews", "accounts", "report --period all", ALL_DELIVERIES]
     output |= {command: site.query(command) for command in queries}
     seen = {"at": int(time.time()), "notifications": site.notifications(), "output": output,
             "team_messages": [message["body"] for message in site.receivers.records("http", "/team")]}
