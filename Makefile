@@ -1,6 +1,6 @@
 # closedloopd. `make help` lists the targets. CC, CFLAGS, CPPFLAGS, LDFLAGS, DESTDIR and prefix count as everywhere;
 # WERROR=-Werror is what our own checks build with. V=1 shows the commands.
-VERSION := 0.8.0
+VERSION := 0.9.0
 SAN ?=
 # Each sanitizer, and the variants "debug" and "coverage", have a build folder of their own.
 VARIANT := $(SAN)

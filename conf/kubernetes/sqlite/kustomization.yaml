@@ -3,7 +3,7 @@ kind: Kustomization
 resources:
   - ../base
 images:
-  - {name: closedloopd, newName: example.com/closedloopd, newTag: 0.8.0}
+  - {name: closedloopd, newName: example.com/closedloopd, newTag: 0.9.0}
 # Without a hash in its name, a changed ConfigMap reloads the daemon instead of restarting it.
 configMapGenerator:
   - name: closedloopd
