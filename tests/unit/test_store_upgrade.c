@@ -1,11 +1,10 @@
-#include "store_sample.h"
+#include "old_store.h"
 
 #include <errno.h>
 #include <sys/stat.h>
 
 #include "store/cases.h"
 #include "store/counts.h"
-#include "store/events.h"
 #include "store/file.h"
 #include "store/grouping.h"
 
@@ -21,42 +20,6 @@ static const Released RELEASED[] = {
 };
 #define VERSION_1 RELEASED[0].file
 
-static const char *file_text(const char *name)
-{
-        FILE *f = fopen(name, "r");
-        assert_non_null(f);
-        Buffer b = buffer_in(arena);
-        size_t n;
-        while ((n = fread(buffer_room(&b, 65536), 1, 65536, f)) > 0)
-                b.len += n;
-        (void)fclose(f);
-        buffer_put_char(&b, '\0');
-        return b.data;
-}
-
-static void write_directly(const char *file, const char *sql)
-{
-        sqlite3 *db;
-        char *message = NULL;
-        assert_int_equal(sqlite3_open(file, &db), SQLITE_OK);
-        if (sqlite3_exec(db, sql, NULL, NULL, &message) != SQLITE_OK)
-                fail_msg("%s", message);
-        assert_int_equal(sqlite3_close(db), SQLITE_OK);
-}
-
-static int64_t ask_directly(const char *file, const char *sql)
-{
-        sqlite3 *db;
-        sqlite3_stmt *s;
-        assert_int_equal(sqlite3_open(file, &db), SQLITE_OK);
-        assert_int_equal(sqlite3_prepare_v2(db, sql, -1, &s, NULL), SQLITE_OK);
-        assert_int_equal(sqlite3_step(s), SQLITE_ROW);
-        int64_t value = sqlite3_column_int64(s, 0);
-        assert_int_equal(sqlite3_finalize(s), SQLITE_OK);
-        assert_int_equal(sqlite3_close(db), SQLITE_OK);
-        return value;
-}
-
 static Text schema_text(void)
 {
         sqlite3_stmt *s;
@@ -69,57 +32,22 @@ static Text schema_text(void)
         return buffer_text(&b);
 }
 
-static void open_released(const Released *released)
-{
-        store = store_free(store);
-        (void)unlink(path);
-        write_directly(path, file_text(released->file));
-        assert_int_equal(open_at(path), 0);
-}
-
 static void an_upgraded_store_has_the_schema_of_a_new_one(void **state UNUSED)
 {
         assert_int_equal(open_at(":memory:"), 0);
         Text newest = schema_text();
         for (size_t i = 0; i < COUNT_OF(RELEASED); i++) {
-                open_released(&RELEASED[i]);
+                open_dump(RELEASED[i].file);
                 assert_int_equal(query("PRAGMA user_version"), schema_version);
                 assert_same_text(schema_text(), newest);
         }
-}
-
-/* Promise S5, and what an undo goes by. */
-static void assert_replayed(const Case *c)
-{
-        EventRow *events; /* the newest first */
-        Case replayed = { 0 };
-        replayed.number = c->number;
-        assert_int_equal(store_events(store, c->number, PAGE_ALL, arena, &events), c->sequence);
-        for (int i = c->sequence - 1; i >= 0; i--) {
-                CaseOutcome outcome;
-                assert_int_equal(events[i].sequence, c->sequence - i);
-                assert_true(events[i].event.at.us > 0);
-                case_step(&replayed, &events[i].event, arena, &outcome);
-                assert_true(outcome.is_recorded);
-                replayed = outcome.next;
-                Case then;
-                CaseEvent event;
-                assert_int_equal(store_case_then(store, c->number, replayed.sequence, arena, &event, &then), 0);
-                assert_same_case(&then, &replayed);
-                assert_int_equal(event.kind, events[i].event.kind);
-        }
-        assert_same_case(&replayed, c);
-        assert_int_equal(replayed.measure.mode, c->measure.mode);
-        assert_int_equal(replayed.measure.asked_at.us, c->measure.asked_at.us);
-        assert_int_equal(replayed.measure.promised_at.us, c->measure.promised_at.us);
-        assert_true(replayed.measure.amount.number == c->measure.amount.number);
 }
 
 static void every_case_of_an_older_store_is_there_with_its_events(void **state UNUSED)
 {
         for (size_t i = 0; i < COUNT_OF(RELEASED); i++) {
                 const Released *r = &RELEASED[i];
-                open_released(r);
+                open_dump(r->file);
                 Case *cases;
                 int count = store_cases(store, &(CaseFilter){ .now = NOON }, arena, &cases);
                 assert_int_equal(count, r->cases);
@@ -143,7 +71,7 @@ static void every_case_of_an_older_store_is_there_with_its_events(void **state U
 /* What operators were told of a channel, and whose address is no more, stood in one table until version 3. */
 static void what_is_known_of_channels_survives_an_upgrade(void **state UNUSED)
 {
-        open_released(&RELEASED[1]);
+        open_dump(RELEASED[1].file);
         assert_int_equal(query("SELECT count(*) FROM address_lost WHERE channel = 'hook-ben' AND recipient = 'ben'"),
                          1);
         assert_int_equal(query("SELECT count(*) FROM address_lost"), 1);
