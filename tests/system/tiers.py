@@ -32,6 +32,7 @@ REPEATS = {*(f"test_interfaces:test_recorded_requests_have_the_same_results[{rel
            "test_silent_loss:test_operators_hear_once_of_single_records_and_the_daemon_stays_healthy[postgresql]",
            "test_pending_restart:test_no_link_is_sent_until_the_pages_are_served[postgresql]",
            "test_table_memory:test_the_check_and_the_start_refuse_it_too[1000000]",
+           *(f"test_overdue_memory:test_overdue_cases_fit_into_64_mib[{mail}-2000-65]" for mail in ("mail", "outage")),
            "test_check:test_the_program_says_all_that_is_wrong_and_nothing_else",       # test_conf_bad has the same files
            "test_poll_crashes:test_polled_responses_reach_cases_scores_and_the_crm_through_kills[2]",
            "test_inputs:test_loading_grows_linearly", "test_inputs:test_files_saved_in_random_other_forms_give_the_same_result",

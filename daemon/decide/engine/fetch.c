@@ -69,6 +69,15 @@ static int errand_try(Txn *tx, const Errand *errand)
         return r;
 }
 
+static int row_follow(Txn *tx, const Errand *errand, int64_t number)
+{
+        Delivery row;
+        const int r = store_delivery_load(tx->store, number, tx->arena, &row);
+        if (r < 0)
+                return r;
+        return errand->kind == ERRAND_PUT_OFF ? outbox_defer(tx, &row, errand->paused_until) : dispatch_row(tx, &row);
+}
+
 /* Where messages are large there is room for fewer: the rest waits in the store. */
 static int rows_follow(Txn *tx, const Errand *errand, Fetch *f)
 {
@@ -76,11 +85,9 @@ static int rows_follow(Txn *tx, const Errand *errand, Fetch *f)
         prefetch_deliveries(tx, f->rows, f->count, errand->kind != ERRAND_PUT_OFF);
         const MonoTime end = txn_slice(tx);
         for (size_t i = 0; i < f->count && r >= 0 && !f->has_more; i++) {
-                Delivery row;
-                r = store_delivery_load(tx->store, f->rows[i], tx->arena, &row);
-                if (r >= 0)
-                        r = errand->kind == ERRAND_PUT_OFF ? outbox_defer(tx, &row, errand->paused_until)
-                                                           : dispatch_row(tx, &row);
+                const ArenaMark start = arena_mark(tx->arena);
+                r = row_follow(tx, errand, f->rows[i]);
+                arena_rewind(tx->arena, start);
                 f->has_more = i + 1 < f->count &&
                               ((errand->kind == ERRAND_FETCH && batch_room(tx->batch) == 0) || slice_is_over(end));
         }
@@ -150,7 +157,9 @@ int dispatch_due(Txn *tx)
                         errands_foresee(tx);
                 if (!channels_errand(tx->channels, tx->now, batch_room(tx->batch), &errand))
                         break;
+                const ArenaMark start = arena_mark(tx->arena);
                 r = errand_run(tx, &errand, &rows);
+                arena_rewind(tx->arena, start);
         }
         return r;
 }

@@ -84,7 +84,9 @@ static int missed_deadlines_run(Txn *tx, void *state)
         r = MIN_OF(count, 0);
         for (int i = 0; i < count && r >= 0; i++) {
                 round->last = (MissedDeadline){ cases[i].window_ends_at, cases[i].number };
+                const ArenaMark start = arena_mark(tx->arena);
                 r = missed_deadline_enqueue_lines(tx, round, &cases[i]);
+                arena_rewind(tx->arena, start);
         }
         tx->effects.has_backlog = count == CASES_AT_ONCE;
         tx->batch->result.has_more |= tx->effects.has_backlog;

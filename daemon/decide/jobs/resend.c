@@ -110,7 +110,9 @@ static int resend_run(Txn *tx, void *state)
                 return count;
         const int64_t last_row = count > 0 ? rows[count - 1].row : 0; /* A message that moves gets a new row. */
         for (int i = 0; i < count; i++) {
+                const ArenaMark start = arena_mark(tx->arena);
                 r = is_queued_on_other_channel(rows, i) ? 0 : message_check(tx, pass, &rows[i]);
+                arena_rewind(tx->arena, start);
                 if (r < 0)
                         return r;
         }

@@ -90,7 +90,9 @@ static int list_result_apply_to_next_entries(Txn *tx, SweepRow *sweep)
                 return r;
         for (int i = 0; i < count; i++) {
                 sweep->after = rows[i].row;
+                const ArenaMark start = arena_mark(tx->arena);
                 r = entry_apply_list_result(tx, &list, &rows[i]);
+                arena_rewind(tx->arena, start);
                 if (r < 0)
                         return r;
         }

@@ -27,8 +27,9 @@ int outbox_enqueue_too_old(Txn *tx, Subject *s, const Case *c) MUST_CHECK;
 
 /* daily_summary.c */
 /* Brings a summary that is about to leave up to date. Returns the number of lines to show, in the order of their sections;
- * 0: none is worth a message. */
-int daily_summary_collect(Txn *tx, const Delivery *list, Delivery **ret_lines, SummaryCounts *ret_counts) MUST_CHECK;
+ * 0: none is worth a message. The lines are in tx->arena, and notes that it rewrites are in `memory`. */
+int daily_summary_collect(Txn *tx, const Delivery *list, Arena *memory, Delivery **ret_lines,
+                          SummaryCounts *ret_counts) MUST_CHECK;
 /* Returns 1 if the list is a summary, and an escalation to its reader is just being sent. The summary waits for the
  * result, for at most a minute, because it omits the case only if that escalation is accepted. */
 int daily_summary_awaits_escalation(Txn *tx, const Delivery *list) MUST_CHECK;

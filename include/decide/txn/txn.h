@@ -20,6 +20,8 @@ typedef struct Txn {
         Store *store;
         Channels *channels;
         const Config *config; /* a batch gathered before a reload has an older one than the session */
+        /* Scratch memory. Deciding about one case can load its whole history, so a loop over cases or messages rewinds
+         * this arena after each. */
         Arena *arena;
         WallTime now;
         const WriterModules *writer;

@@ -20,23 +20,24 @@ enum {
 };
 
 typedef struct SummaryLine {
-        Delivery entry; /* The entry is not stored yet if entry.row is 0. */
+        Delivery *entry; /* The entry is not stored yet if its row is 0. */
         bool is_overdue, is_correction;
 } SummaryLine;
 
 typedef struct SummaryDraft {
         const Delivery *list;
+        Arena *memory; /* for rewritten notes, because tx->arena is rewound after each entry */
         SummaryLine *lines;
-        size_t count, capacity;
+        size_t count;
         bool is_needed;
         Delivery *escalations; /* the reader's recent ones */
         int escalation_count;
 } SummaryDraft;
 
-static void draft_add(Txn *tx, SummaryDraft *draft, SummaryLine line)
+static void draft_reserve(Txn *tx, SummaryDraft *draft, int more)
 {
-        draft->lines = arena_grow(tx->arena, draft->lines, draft->count, &draft->capacity, sizeof(SummaryLine));
-        draft->lines[draft->count++] = line;
+        draft->lines = arena_stretch(tx->arena, draft->lines, draft->count * sizeof(SummaryLine),
+                                     (draft->count + (size_t)more) * sizeof(SummaryLine));
 }
 
 /* ---- cases that an escalation has just reported ------------------------------------------------------------------ */
@@ -94,7 +95,7 @@ static int private_entry_postpone_or_drop(Txn *tx, Delivery *row)
 /* Returns 1 if the entry by itself justifies sending a summary, 0 if not, or a negative errno. */
 static int entry_justifies_summary(Txn *tx, const SummaryLine *line, const Case *c)
 {
-        const Delivery *entry = &line->entry;
+        const Delivery *entry = line->entry;
         if (delivery_is_of_step(entry)) /* an attempt or an appointment may have paused the escalation since */
                 return !wall_before(tx->now, c->paused_until);
         if (entry->message == MESSAGE_WINDOW_MISSED) {
@@ -130,7 +131,7 @@ static int latest_appointment_find(Txn *tx, const Case *c)
 /* Checks a warning about an appointment again. Returns 1 if it is obsolete, 0 if not, or a negative errno.
  * A warning about repeated appointments outlasts a cancellation and only loses its date. Otherwise, booking and
  * cancelling every day would keep the case from the manager (L5). */
-static int appointment_warning_update(Txn *tx, const Subject *s, Delivery *row)
+static int appointment_warning_update(Txn *tx, const Subject *s, Arena *memory, Delivery *row)
 {
         const FollowUp *appointment = follow_up_find(s->c.follow_ups, row->sequence);
         if (appointment && wall_before(tx->now, appointment->due_at))
@@ -141,7 +142,7 @@ static int appointment_warning_update(Txn *tx, const Subject *s, Delivery *row)
         if (latest != row->sequence || s->c.appointments <= s->policy->appointments_max)
                 return 1;
         const Person *reader = txn_recipient(tx, row);
-        row->note = phrase_with(tx->arena, reader ? language_find(reader->language) : NULL,
+        row->note = phrase_with(memory, reader ? language_find(reader->language) : NULL,
                                 PHRASE("%count% appointments have been booked with no contact recorded."),
                                 { "count", arena_textf(tx->arena, "%d", (int)s->c.appointments) });
         return 0;
@@ -165,12 +166,12 @@ static int entry_repeats_loss_withdrawal(Txn *tx, const Delivery *entry)
 }
 
 /* An entry may have waited for days. Returns 1 if its reason has ended since, 0 if not, or a negative errno. */
-static int entry_recheck(Txn *tx, const Subject *s, Delivery *row)
+static int entry_recheck(Txn *tx, const Subject *s, Arena *memory, Delivery *row)
 {
         if (delivery_is_of_step(row)) /* All escalation waits for an appointment. */
                 return wall_before(tx->now, s->c.agreed_until);
         if (row->message == MESSAGE_HELP_NEEDED)
-                return appointment_warning_update(tx, s, row);
+                return appointment_warning_update(tx, s, memory, row);
         if (row->message == MESSAGE_REOPENED || daily_summary_section(row) == SUMMARY_SETTLED)
                 return entry_repeats_loss_withdrawal(tx, row);
         return 0;
@@ -183,12 +184,11 @@ static int entry_add_to_draft_or_drop(Txn *tx, SummaryDraft *draft, Subject *s, 
         int r = outbox_readdress(tx, s, row, tx->now);
         if (r != 0)
                 return MIN_OF(r, 0);
-        r = entry_recheck(tx, s, row);
+        r = entry_recheck(tx, s, draft->memory, row);
         if (r != 0)
                 return r < 0 ? r : outbox_drop(tx, row, TEXT(SUMMARY_LINE_OBSOLETE));
         const FollowUp *work = delivery_follow_up(c, row);
-        const SummaryLine line = { *row,
-                                   section < SUMMARY_TOO_OLD && work_or_first_contact_is_overdue(c, work, tx->now),
+        const SummaryLine line = { row, section < SUMMARY_TOO_OLD && work_or_first_contact_is_overdue(c, work, tx->now),
                                    section == SUMMARY_SETTLED && daily_summary_is_correction(c, row->due_at) };
         if (section < SUMMARY_TOO_OLD && summary_is_silenced(tx, c, row->message))
                 return outbox_drop(tx, row, TEXT("the case is silenced"));
@@ -203,7 +203,7 @@ static int entry_add_to_draft_or_drop(Txn *tx, SummaryDraft *draft, Subject *s, 
         r = entry_justifies_summary(tx, &line, c);
         /* On an earlier try, this line may have replaced the entry that caused the summary. */
         draft->is_needed |= r > 0 || (line.is_overdue && draft->list->hold != HOLD_UNASKED);
-        draft_add(tx, draft, line);
+        draft->lines[draft->count++] = line;
         return MIN_OF(r, 0);
 }
 
@@ -214,7 +214,11 @@ static int entries_add_to_draft(Txn *tx, SummaryDraft *draft)
         Delivery *rows;
         const int count = store_entries(tx->store, delivery_list_number(draft->list), true,
                                         (Page){ .limit = ENTRIES_MAX }, tx->arena, &rows);
+        if (count < 0)
+                return count;
+        draft_reserve(tx, draft, count);
         for (int i = 0; i < count; i++) {
+                const ArenaMark start = arena_mark(tx->arena);
                 Subject s = { 0 };
                 int r = rows[i].case_number > 0 ? subject_load(tx, rows[i].case_number, false, &s)
                                                 : subject_of_message(tx, &rows[i], tx->arena, &s);
@@ -224,6 +228,7 @@ static int entries_add_to_draft(Txn *tx, SummaryDraft *draft)
                         r = outbox_drop(tx, &rows[i], TEXT_NONE);
                 if (rows[i].case_number > 0)
                         subject_done(&s);
+                arena_rewind(tx->arena, start);
                 if (r < 0)
                         return r;
         }
@@ -244,7 +249,7 @@ static int keys_compare(const int64_t keys[][2], size_t count)
 static int lines_compare_by_case(const void *left, const void *right)
 {
         const SummaryLine *a = left, *b = right;
-        const Delivery *x = &a->entry, *y = &b->entry;
+        const Delivery *x = a->entry, *y = b->entry;
         const int64_t keys[][2] = { { x->case_number, y->case_number },
                                     { b->is_overdue, a->is_overdue },
                                     { daily_summary_section(x), daily_summary_section(y) },
@@ -257,7 +262,7 @@ static int lines_compare_by_case(const void *left, const void *right)
 
 static int lines_compare_for_display(const void *left, const void *right)
 {
-        const Delivery *x = left, *y = right;
+        const Delivery *x = *(Delivery *const *)left, *y = *(Delivery *const *)right;
         const int64_t keys[][2] = { { daily_summary_section(x), daily_summary_section(y) },
                                     { x->rank, y->rank },
                                     { x->row == 0, y->row == 0 },
@@ -268,13 +273,13 @@ static int lines_compare_for_display(const void *left, const void *right)
 
 /* Merges the draft into one line for each case, in reading order, and fills `counts`. A case's further entries are
  * dropped, except those with a note or about other work, which the case's line also shows. */
-static int lines_merge(Txn *tx, SummaryDraft *draft, Delivery *merged, SummaryCounts *counts)
+static int lines_merge(Txn *tx, SummaryDraft *draft, Delivery **merged, SummaryCounts *counts)
 {
         int r = 0;
         int64_t last_outcome = 0;
         qsort(draft->lines, draft->count, sizeof(SummaryLine), lines_compare_by_case);
         for (SummaryLine *line = draft->lines; line < draft->lines + draft->count && r >= 0; line++) {
-                Delivery *entry = &line->entry, *first = &merged[MAX_OF(counts->lines, INT64_C(1)) - 1];
+                Delivery *entry = line->entry, *first = counts->lines > 0 ? merged[counts->lines - 1] : NULL;
                 const SummarySection section = daily_summary_section(entry);
                 const bool has_note =
                         !delivery_is_of_step(entry) && message_has(entry->message, KIND_SHOWS_NOTE) && entry->note.data;
@@ -283,11 +288,11 @@ static int lines_merge(Txn *tx, SummaryDraft *draft, Delivery *merged, SummaryCo
                         last_outcome = entry->case_number;
                 }
                 counts->is_about_team |= !delivery_is_to_assignee(entry) && section != SUMMARY_TOO_OLD;
-                if (entry->case_number == 0 || entry->case_number != first->case_number) {
+                if (!first || entry->case_number == 0 || entry->case_number != first->case_number) {
                         counts->overdue += line->is_overdue;
                         counts->waiting += section <= SUMMARY_TOO_OLD && !line->is_overdue;
                         counts->reviews += section == SUMMARY_REVIEWS;
-                        merged[counts->lines++] = *entry;
+                        merged[counts->lines++] = entry;
                 } else if (has_note) {
                         first->merged_notes =
                                 text_trim(arena_join(tx->arena, first->merged_notes, TEXT(" "), entry->note));
@@ -298,7 +303,7 @@ static int lines_merge(Txn *tx, SummaryDraft *draft, Delivery *merged, SummaryCo
                         r = outbox_drop(tx, entry, TEXT("it duplicates another line of the summary"));
                 }
         }
-        qsort(merged, (size_t)counts->lines, sizeof(Delivery), lines_compare_for_display);
+        qsort(merged, (size_t)counts->lines, sizeof(Delivery *), lines_compare_for_display);
         return r;
 }
 
@@ -319,7 +324,7 @@ static bool line_reports_new_event(const Delivery *line)
 
 /* Stores up to `room` computed lines, moves the lines that the message shows to the front, and returns their count.
  * Up to half of the message is reserved for new events, which a long backlog of overdue work would otherwise hide. */
-static int lines_store_and_select(Txn *tx, const Delivery *list, Delivery *lines, int count, int room)
+static int lines_store_and_select(Txn *tx, const Delivery *list, Delivery **lines, int count, int room)
 {
         const ChannelDriver *driver = config_channel(tx->config, list->channel)->driver;
         int shown_max = LIST_SHOWN_MAX;
@@ -329,21 +334,21 @@ static int lines_store_and_select(Txn *tx, const Delivery *list, Delivery *lines
                 shown_max = SUMMARY_SHOWN_IN_CHAT;
         int shown = 0, reserved = 0, r = 0;
         for (int i = 0; i < count && reserved < shown_max / 2; i++)
-                reserved += line_reports_new_event(&lines[i]);
+                reserved += line_reports_new_event(lines[i]);
         for (int i = 0; i < count && r >= 0; i++) {
-                reserved -= reserved > 0 && line_reports_new_event(&lines[i]);
-                if (lines[i].row == 0 && room-- <= 0)
+                reserved -= reserved > 0 && line_reports_new_event(lines[i]);
+                if (lines[i]->row == 0 && room-- <= 0)
                         continue;
-                r = lines[i].row == 0 ? line_store(tx, list, &lines[i]) : 0;
+                r = lines[i]->row == 0 ? line_store(tx, list, lines[i]) : 0;
                 if (shown + reserved < shown_max)
                         lines[shown++] = lines[i];
         }
         return r < 0 ? r : shown;
 }
 
-int daily_summary_collect(Txn *tx, const Delivery *list, Delivery **ret_lines, SummaryCounts *ret_counts)
+int daily_summary_collect(Txn *tx, const Delivery *list, Arena *memory, Delivery **ret_lines, SummaryCounts *ret_counts)
 {
-        SummaryDraft draft = { .list = list };
+        SummaryDraft draft = { .list = list, .memory = memory };
         draft.escalation_count = recent_escalations_load(tx, list->recipient, &draft.escalations);
         if (draft.escalation_count < 0)
                 return draft.escalation_count;
@@ -354,7 +359,7 @@ int daily_summary_collect(Txn *tx, const Delivery *list, Delivery **ret_lines, S
         for (size_t i = 0; i < draft.count && !draft.is_needed; i++) {
                 if (draft.lines[i].is_correction)
                         continue;
-                r = outbox_drop(tx, &draft.lines[i].entry, TEXT("not enough for a daily summary on its own"));
+                r = outbox_drop(tx, draft.lines[i].entry, TEXT("not enough for a daily summary on its own"));
                 if (r < 0)
                         return r;
         }
@@ -362,15 +367,25 @@ int daily_summary_collect(Txn *tx, const Delivery *list, Delivery **ret_lines, S
                 return r;
 
         Delivery *computed;
-        r = summary_lines_compute(tx, list->recipient, &computed);
-        for (int i = 0; i < r; i++)
+        const int computed_count = summary_lines_compute(tx, list->recipient, &computed);
+        if (computed_count < 0)
+                return computed_count;
+        draft_reserve(tx, &draft, computed_count);
+        for (int i = 0; i < computed_count; i++)
                 if (!line_repeats_escalation(&draft, &computed[i]))
-                        draft_add(tx, &draft, (SummaryLine){ computed[i], .is_overdue = true });
-        Delivery *lines = *ret_lines = arena_array(tx->arena, Delivery, draft.count);
-        if (r >= 0)
-                r = lines_merge(tx, &draft, lines, ret_counts);
+                        draft.lines[draft.count++] = (SummaryLine){ &computed[i], .is_overdue = true };
+        Delivery **lines = arena_array(tx->arena, Delivery *, draft.count);
+        r = lines_merge(tx, &draft, lines, ret_counts);
+        if (r < 0)
+                return r;
         ret_counts->is_partial = queued == ENTRIES_MAX;
-        return r < 0 ? r : lines_store_and_select(tx, list, lines, (int)ret_counts->lines, ENTRIES_MAX - queued);
+        const int shown = lines_store_and_select(tx, list, lines, (int)ret_counts->lines, ENTRIES_MAX - queued);
+        if (shown < 0)
+                return shown;
+        *ret_lines = arena_array(tx->arena, Delivery, (size_t)shown);
+        for (int i = 0; i < shown; i++)
+                (*ret_lines)[i] = *lines[i];
+        return shown;
 }
 
 int daily_summary_describe(Txn *tx, Subject *s, const Delivery *line)

@@ -24,18 +24,18 @@ enum {
 /* The head of a list as it is now. */
 typedef struct ListHead {
         Delivery *rows;
-        Subject *subjects;
+        const Delivery **shown; /* the rows, prepared for sending */
         SummaryCounts summary;
         int count;
         bool has_shrunk;   /* there was nothing more to say of some: it has to be read again */
         WallTime there_at; /* when the first of them may come */
 } ListHead;
 
-static int head_entries_read(Txn *tx, const Delivery *list, ListHead *head)
+static int head_entries_read(Txn *tx, const Delivery *list, Arena *memory, ListHead *head)
 {
         if (list_kind(list, NULL) != LIST_OF_SUMMARY)
                 return store_entries(tx->store, delivery_list_number(list), true, (Page){ .limit = LIST_SHOWN_MAX }, tx->arena, &head->rows);
-        return daily_summary_collect(tx, list, &head->rows, &head->summary);
+        return daily_summary_collect(tx, list, memory, &head->rows, &head->summary);
 }
 
 /* Returns 1 if the entry has left the list, and otherwise 0. */
@@ -47,34 +47,51 @@ static int entry_check(Txn *tx, const Delivery *list, Subject *s, Delivery *row)
         return alert_wait_apply(tx, &s->scene, &s->c, row);
 }
 
+/* Checks one entry of the head, and prepares it in `memory`. Returns 1 if it has left the list, and otherwise 0. */
+static int head_entry_prepare(Txn *tx, const Delivery *list, Arena *memory, ListHead *head, int index)
+{
+        Delivery *row = &head->rows[index];
+        Delivery carried = *row;
+        carried.channel = list->channel;
+        Subject s = { 0 };
+        int r = subject_of_message(tx, &carried, memory, &s);
+        if (r == -ENOENT)
+                r = outbox_drop(tx, row, TEXT_NONE) ?: 1;
+        else if (r >= 0 && head->summary.lines == 0) /* a summary's lines have been checked */
+                r = entry_check(tx, list, &s, row);
+        else if (r >= 0)
+                r = daily_summary_describe(tx, &s, row);
+        if (r != 0)
+                return r;
+
+        head->there_at = wall_earlier(head->there_at, recipient_available_at(tx, row, s.policy, tx->now));
+        if (list->obstacle == OBSTACLE_CONTENT)
+                carried.obstacle = OBSTACLE_CONTENT;
+        head->shown[index] = outbox_prepare(tx, &s, subject_case(&s), &carried);
+        return 0;
+}
+
 static int head_read(Txn *tx, const Delivery *list, Arena *memory, ListHead *ret)
 {
         *ret = (ListHead){ .there_at = WALL_NEVER };
-        ret->count = head_entries_read(tx, list, ret);
-        ret->subjects = arena_array(tx->arena, Subject, (size_t)MAX_OF(ret->count, 0));
-        int r = MIN_OF(ret->count, 0);
-        for (int i = 0; i < ret->count && r >= 0; i++) {
-                Subject *s = &ret->subjects[i];
-                Delivery *row = &ret->rows[i];
-                Delivery carried = *row;
-                carried.channel = list->channel;
-                r = subject_of_message(tx, &carried, memory, s);
-                if (r == -ENOENT)
-                        r = outbox_drop(tx, row, TEXT_NONE) ?: 1;
-                else if (r >= 0 && ret->summary.lines == 0) /* a summary's lines have been checked */
-                        r = entry_check(tx, list, s, row);
-                else if (r >= 0)
-                        r = daily_summary_describe(tx, s, row);
+        ret->count = head_entries_read(tx, list, memory, ret);
+        if (ret->count < 0)
+                return ret->count;
+        ret->shown = arena_array(memory, const Delivery *, (size_t)ret->count);
+        for (int i = 0; i < ret->count; i++) {
+                const ArenaMark start = arena_mark(tx->arena);
+                const int r = head_entry_prepare(tx, list, memory, ret, i);
+                arena_rewind(tx->arena, start);
+                if (r < 0)
+                        return r;
                 ret->has_shrunk |= r > 0;
-                ret->there_at = wall_earlier(ret->there_at, recipient_available_at(tx, row, s->policy, tx->now));
         }
-        return MIN_OF(r, 0);
+        return 0;
 }
 
 static int list_send(Txn *tx, const Delivery *list, const ListHead *head, Arena *memory)
 {
         AboutList *about = arena_new_of(memory, AboutList);
-        const Delivery **shown = arena_array(memory, const Delivery *, (size_t)head->count);
         int64_t *cases = NULL;
         ListCounts counts;
         int r = store_list_counts(tx->store, delivery_list_number(list), &counts);
@@ -82,16 +99,9 @@ static int list_send(Txn *tx, const Delivery *list, const ListHead *head, Arena 
                 r = store_list_cases(tx->store, delivery_list_number(list), memory, &cases);
         if (r < 0)
                 return r;
-        for (int i = 0; i < head->count; i++) {
-                Delivery row = head->rows[i];
-                row.channel = list->channel;
-                if (list->obstacle == OBSTACLE_CONTENT)
-                        row.obstacle = OBSTACLE_CONTENT;
-                shown[i] = outbox_prepare(tx, &head->subjects[i], subject_case(&head->subjects[i]), &row);
-        }
         if (head->summary.lines > 0)
                 counts.pending = MAX_OF(head->summary.lines, head->summary.is_partial ? counts.pending : 0);
-        *about = (AboutList){ counts, shown, (size_t)head->count, cases, (size_t)r, head->summary };
+        *about = (AboutList){ counts, head->shown, (size_t)head->count, cases, (size_t)r, head->summary };
         outbox_send(tx, &(Subject){ .memory = memory, .list = about }, NULL, list);
         tx->effects.summary_lines += head->summary.lines > 0 ? head->summary.lines + SUMMARY_BASE_LINES : 0;
         if (tx->effects.summary_lines >= SUMMARY_LINES_AT_ONCE)

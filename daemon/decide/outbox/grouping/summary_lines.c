@@ -71,10 +71,15 @@ static bool concerns_reader(const LineSearch *search, Party assignee, Delivery *
         if (party_includes(assignee, search->reader))
                 return reader_is_or_covers(search, search->reader, RECIPIENT_OWNER, TEXT_NONE, ret);
         const LadderScene scene = { .roster = &tx->config->roster, .owner = assignee, .now = tx->now };
+        const ArenaMark start = arena_mark(tx->arena);
         const StepList above = ladder_tell_above(&scene, MESSAGE_WINDOW_MISSED, tx->arena);
-        for (size_t i = 0; i < above.count; i++)
-                if (reader_is_or_covers(search, above.items[i].recipient, above.items[i].why, party_id(assignee), ret))
-                        return true;
+        bool is_above = false;
+        for (size_t i = 0; i < above.count && !is_above; i++)
+                is_above = reader_is_or_covers(search, above.items[i].recipient, above.items[i].why, party_id(assignee),
+                                               ret);
+        arena_rewind(tx->arena, start);
+        if (is_above)
+                return true;
         return absence_at(session_absences(tx->session), party_id(assignee), tx->now) &&
                reader_is_or_covers(search, party_id(assignee), RECIPIENT_OWNER, TEXT_NONE, ret);
 }
@@ -84,10 +89,7 @@ static int owner_overdue_lines_add(LineSearch *search, Party owner)
         Delivery address;
         Case *cases;
         Txn *tx = search->tx;
-        const ArenaMark start = arena_mark(tx->arena);
-        const bool is_wanted = concerns_reader(search, owner, &address);
-        arena_rewind(tx->arena, start);
-        if (!is_wanted)
+        if (!concerns_reader(search, owner, &address))
                 return 0;
         CLEANUP(arena_freep) Arena *rows = arena_new(1 << 16);
         const int count = store_overdue_of_owner(tx->store, party_id(owner), tx->now, rows, &cases);
@@ -128,7 +130,10 @@ static int escalated_line_add_if_overdue(LineSearch *search, const Delivery *ste
         const int r = subject_load(search->tx, step->case_number, false, &s);
         if (r < 0)
                 return r;
-        if (recipient_address(search->tx, &s, step, search->tx->now).handling == HANDLING_SEND)
+        const ArenaMark start = arena_mark(search->tx->arena);
+        const bool is_recipient = recipient_address(search->tx, &s, step, search->tx->now).handling == HANDLING_SEND;
+        arena_rewind(search->tx->arena, start);
+        if (is_recipient)
                 line_add_if_overdue(search, &s.c, NULL, *step);
         subject_done(&s);
         return 0;
