@@ -9,7 +9,6 @@
 
 #include "base/clock.h"
 #include "config/channel_usage.h"
-#include "config/compatibility.h"
 #include "config/team_channel.h"
 #include "engine/change.h"
 #include "engine/in_force.h"
@@ -33,7 +32,6 @@ static void warnings_print(const Config *config, Arena *arena)
         channel_warnings_write(config, &warnings);
         team_warnings_write(config, clock_wall(), &warnings);
         config_write_unused(config, NULL, &warnings);
-        compatibility_notice_write(config, &warnings);
         fputs(buffer_text(&warnings).data, stderr);
 }
 

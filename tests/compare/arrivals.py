@@ -15,7 +15,7 @@ CALLER = 9  # a customer who only complains by phone, and has no ID
 FIELDS = """id = "id"; submitted = "submitted"; customer = "customer"; name = "name"; email = "email"; account = "account";
   territory = "territory"; comment = "comment"; nps = "nps"; finished = { at = "finished"; type = "flag"; };"""
 POLL = 'poll = { url = "https://surveys.example.com/responses?since={{since}}"; items = "responses"; };'
-SHARED = """compatibility = "0.6"; time_zone = "UTC"; operators = [ "joe" ]; absences = [ "absences.csv" ];
+SHARED = """time_zone = "UTC"; operators = [ "joe" ]; absences = [ "absences.csv" ];
 policies = ( { name = "one-day"; window = "24 hours"; reopens = "14 days"; },
   { name = "alone"; window = "24 hours"; joins = "nothing"; } );
 channels = ( { name = "mail"; type = "email"; smtp = "smtp://127.0.0.1:9"; tls = "none"; from = "loop@example.com"; },

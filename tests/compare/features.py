@@ -13,7 +13,7 @@ CUSTOMERS = 9
 OUTCOMES = ("recovered", "recovered", "recovered", "partly", "lost", "lost", "declined", "duplicate", "not-a-complaint", "unreachable")
 # Each feature's lines of closedloopd.conf, by the group that has them.
 SETTINGS = {
-    "days off": ("", "cover_days_off = true;"),
+    "uncovered days off": ("", "cover_days_off = false;"),
     "holidays": ("", 'closed = [ "2026-03-25", "2026-04-03..2026-04-06" ];'),
     "drills": ("", 'drill = { source = "survey"; answer = "drill.json"; at = [ "Wed 10:00" ]; };'),
     "pilot": ("", 'pilot = { left = "has-left"; };'),  # needs second scores
@@ -23,11 +23,12 @@ SETTINGS = {
     "budget": ("quiet", 'budget = "2 a week";'),
     "cooldown": ("quiet", 'quarantine = "14 days";'),
     "grouping": ("quiet", 'together = "1 hour";'),
+    "no summary": ("quiet", "daily_summary = false;"),
     "second scores": ("reports", 'second_score = "30 days";'),
     "confirmations": ("reports", 'confirm = { source = "confirm"; percent = 100; };'),
     "wins": ("reports", 'wins = [ "wins" ];'),
 }
-FEATURES = (*SETTINGS, "zones", "team channel", "updates", "pages", "crm", "working deadline", "anonymous cases", "level 0.5", "rollbacks")
+FEATURES = (*SETTINGS, "zones", "team channel", "updates", "pages", "crm", "working deadline", "anonymous cases", "rollbacks")
 FIELDS = """id = "id"; submitted = "submitted"; customer = "customer"; name = "name"; email = "email"; phone = "phone"; account = "account";
   territory = "territory"; comment = "comment"; contact_me = "contact_me"; nps = { at = "nps"; type = "number"; scale = [0, 10]; };
   value = { at = "value"; type = "number"; unit = "EUR"; }; finished = { at = "finished"; type = "flag"; };"""
@@ -52,7 +53,7 @@ URGENT = """policy = { name = "urgent"; version = 1; window = "4 hours"; least_n
 class Company:
     def __init__(self, seed):
         self.dice = random.Random(seed)
-        self.features = {feature for feature in FEATURES if self.dice.random() < (0.1 if feature == "level 0.5" else 0.3)}
+        self.features = {feature for feature in FEATURES if self.dice.random() < 0.3}
         self.features |= {"second scores"} if "pilot" in self.features else set()
 
     def main_file(self, initial):
@@ -63,8 +64,6 @@ class Company:
         text = initial.replace("routes = (", routes).replace("kafka = {", 'kafka = { events = "events";')
         if "working deadline" in self.features:
             text = text.replace('window = "24 hours"', 'window = "1 working day"')
-        if "level 0.5" in self.features:
-            text = text.replace('compatibility = "0.6"', 'compatibility = "0.5"')
         groups = {"": "", "quiet": "", "reports": "at_least = 2;"}
         for feature, (group, line) in SETTINGS.items():
             groups[group] += f" {line}" * (feature in self.features)

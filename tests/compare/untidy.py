@@ -77,7 +77,7 @@ class Installation:
         routes = [f'{{ when = "{self.condition()}"; owner = "{owner}"; }}' for owner in ("pia", "sam")]
         routes += ['{ when = "exists owner"; owner = "field:owner"; }', '{ when = "exists territory"; owner = "territory"; }']
         dice.shuffle(routes)
-        lines = [f'compatibility = "{dice.choice(("0.6", "0.6", "0.6", "0.5"))}"; time_zone = "UTC"; operators = [ "joe" ];',
+        lines = ['time_zone = "UTC"; operators = [ "joe" ];',
                  'kafka = { brokers = "127.0.0.1:9"; }; policy = { name = "one-day"; window = "24 hours"; };',
                  'channel = { name = "mail"; type = "email"; smtp = "smtp://127.0.0.1:9"; tls = "none"; from = "loop@example.com"; };',
                  self.maybe('signals = { tell = [ "joe" ]; key_accounts = "value >= 250000"; };'), self.source(),

@@ -25,14 +25,15 @@
 #include "store/digests.h"
 
 static bool is_dumping;
-static Text pinned_level; /* replaces the compatibility level of the scenario's configurations; absent: none */
+static bool is_summary_off, is_cover_off; /* in all of the scenario's configurations */
 
 static void do_config(World *w, StoryLine *line)
 {
         if (w->has_started)
                 fail(w, "config must precede the first time");
         w->config_name = line->stars[0];
-        pinned_level = option_of(line, "compatibility");
+        is_summary_off = text_is(option_of(line, "daily_summary"), "no");
+        is_cover_off = text_is(option_of(line, "cover_days_off"), "no");
 }
 
 /* The files of the company, and over them those of this configuration. */
@@ -49,10 +50,12 @@ static void config_copy(World *w, Text name)
                 fail(w, "there is no configuration \"" TEXT_F "\"", TEXT_ARG(name));
 }
 
-static void level_pin(World *w, Text path)
+static void summary_turn_off(World *w, Text path)
 {
-        const Text command = arena_textf(w->arena, "sed -i '/^compatibility /s/[0-9.]\\+/" TEXT_F "/' '%s'",
-                                         TEXT_ARG(pinned_level), path.data);
+        const Text command = arena_textf(w->arena,
+                                         "f='%s'; grep -q '^quiet = {' \"$f\" || echo 'quiet = { };' >>\"$f\"; "
+                                         "sed -i 's/^quiet = {/& daily_summary = false;/' \"$f\"",
+                                         path.data);
         must(system(command.data) == 0);
 }
 
@@ -66,15 +69,15 @@ static Config *config_make(World *w, Text name)
                 dumping_attach(w);
         config_copy(w, name);
         Text path = arena_textf(w->arena, "%s/etc/closedloopd.conf", w->venue->place);
-        if (pinned_level.data)
-                level_pin(w, path);
+        if (is_summary_off)
+                summary_turn_off(w, path);
+        if (is_cover_off)
+                must(system(arena_textf(w->arena, "echo 'cover_days_off = false;' >>'%s'", path.data).data) == 0);
         if (config_load(path.data, w->stage.now, report, &config) < 0) {
                 Buffer b = buffer_in(w->arena);
                 report_write(report, &b);
                 fail(w, "the configuration is refused: " TEXT_F, TEXT_ARG(buffer_text(&b)));
         }
-        if (setting_get(config->tree->main, "compatibility")->is_default)
-                fail(w, "the configuration \"" TEXT_F "\" must set compatibility, as init does", TEXT_ARG(name));
         if (w->venue->is_shared) {
                 config->postgresql.conninfo = text_from(w->venue->store);
                 config->sqlite_path = arena_textf(config->arena, "%s/closedloop.db", w->venue->place);

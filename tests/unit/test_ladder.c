@@ -161,9 +161,9 @@ static void nobody_hears_of_it_before_the_owner_had_it_for_four_working_hours(vo
 
 static void help_is_announced_to_the_owner_only_once_it_was_asked_for(void **state UNUSED)
 {
-        /* Answered on Monday, accepted on Tuesday 13:30 at ana's. Notice ends at 17:30, when joe has gone home: he is
+        /* Answered on Tuesday 06:00, accepted at 13:30 at ana's. Notice ends at 17:30, when joe has gone home: he is
          * asked on Wednesday 08:30, 05:30 at ana's. */
-        LadderScene scene = scene_of("ana", "2026-11-16T09:00-03:00", "2026-11-17T13:30-03:00");
+        LadderScene scene = scene_of("ana", "2026-11-17T06:00-03:00", "2026-11-17T13:30-03:00");
         Case c = case_with(ladder_plan(&scene, arena));
         StepList list = ladder_refit(&scene, &c, ALERT_ACCEPTED, scene.now, arena);
         expect_step(list, 2, "joe", MESSAGE_HELP_NEEDED, "2026-11-18T08:30Z");

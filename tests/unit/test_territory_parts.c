@@ -113,14 +113,14 @@ typedef struct Example {
         const char *values; /* likewise; each belongs to the first row */
 } Example;
 
-static void examples_check(const Example *examples, size_t count, bool is_strict)
+static void examples_check(const Example *examples, size_t count)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
         for (const Example *e = examples; e < examples + count; e++) {
                 Territory rows[8];
                 size_t row_count = 0;
                 for (Text rest = text_from(e->rows), pattern; text_split(&rest, '|', &pattern);)
-                        rows[row_count++] = (Territory){ pattern, .until = WALL_NEVER, .is_strict = is_strict };
+                        rows[row_count++] = (Territory){ pattern, .until = WALL_NEVER };
                 const Text expected = rows[0].pattern;
                 const Roster roster = roster_of(rows, row_count, arena);
                 for (Text rest = text_from(e->values), value; text_split(&rest, '|', &value);) {
@@ -172,8 +172,7 @@ static void postcodes_match_as_customers_type_them(void **state UNUSED)
                 { "GB B|GB *", "GB B1 1AA" },
                 { "DE1|DE10-DE19|10-19", "DE1 2AB|DE12AB|GB DE12AB" },
         };
-        examples_check(EXAMPLES, COUNT_OF(EXAMPLES), false);
-        examples_check(EXAMPLES, COUNT_OF(EXAMPLES), true);
+        examples_check(EXAMPLES, COUNT_OF(EXAMPLES));
 }
 
 static void names_keep_their_owners(void **state UNUSED)
@@ -193,21 +192,13 @@ static void names_keep_their_owners(void **state UNUSED)
                 { "07-04|01-12", "07-04" },
                 { "\u041c\u043e\u0441*|\u041c*", "\u043c\u043e\u0441\u043a\u0432\u0430" },
         };
-        examples_check(EXAMPLES, COUNT_OF(EXAMPLES), false);
-        examples_check(EXAMPLES, COUNT_OF(EXAMPLES), true);
+        examples_check(EXAMPLES, COUNT_OF(EXAMPLES));
 }
 
-static void below_the_newest_level_a_pair_of_numbers_is_a_name(void **state UNUSED)
+static void a_code_matches_by_its_first_part(void **state UNUSED)
 {
-        static const Example BELOW[] = {
-                { "*|01-12|07|0-9", "07-04|07 \u2013 04" },
-                { "*|10000-14999|12000", "12000-13000" },
-                { "*|R1|07", "R1-North|07-123" },
-                { "01-12|*", "01-12|07|07743" },
-        };
-        static const Example NEWEST[] = { { "01-12|*", "07-04" }, { "R1|*", "R1-North" }, { "N1 *|*", "N1" } };
-        examples_check(BELOW, COUNT_OF(BELOW), true);
-        examples_check(NEWEST, COUNT_OF(NEWEST), false);
+        static const Example EXAMPLES[] = { { "01-12|*", "07-04" }, { "R1|*", "R1-North" }, { "N1 *|*", "N1" } };
+        examples_check(EXAMPLES, COUNT_OF(EXAMPLES));
 }
 
 /* The oracle knows postcodes only as numbers: an item covers those from `first` to `last`. */
@@ -314,7 +305,7 @@ int main(void)
                 cmocka_unit_test(random_ranges_agree_with_a_linear_search),
                 cmocka_unit_test(postcodes_match_as_customers_type_them),
                 cmocka_unit_test(names_keep_their_owners),
-                cmocka_unit_test(below_the_newest_level_a_pair_of_numbers_is_a_name),
+                cmocka_unit_test(a_code_matches_by_its_first_part),
                 cmocka_unit_test(typed_postcodes_go_where_their_numbers_belong_in_rows_and_in_lists),
         };
         return cmocka_run_group_tests(tests, NULL, NULL);

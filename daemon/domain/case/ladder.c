@@ -359,7 +359,7 @@ static void steps_settle(const LadderScene *scene, StepList *list)
 StepList ladder_plan(const LadderScene *scene, Arena *arena)
 {
         Plan p = { .scene = scene, .arena = arena };
-        bool must_inform = scene->alerts_informed && !policy_tells(scene->policy, RECIPIENT_INFORM);
+        bool must_inform = !policy_tells(scene->policy, RECIPIENT_INFORM);
         for (size_t i = 0; i < scene->policy->rung_count; i++) {
                 const Rung *rung = &scene->policy->ladder[i];
                 p.any_time = rung->any_time;
@@ -719,7 +719,7 @@ StepList ladder_refit(const LadderScene *scene, const Case *c, AlertState alert,
         else if (alert == ALERT_ACCEPTED)
                 steps_give_notice(scene, &list, wall_is_set(c->notice_from) ? c->notice_from : told_at);
         steps_settle(scene, &list);
-        if (scene->collapses_overtaken_steps && !scene->holds)
+        if (!scene->holds)
                 steps_collapse_overtaken(scene, &list);
         return list;
 }

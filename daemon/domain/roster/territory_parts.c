@@ -198,15 +198,12 @@ static bool part_matches(const TerritoryIndex *index, const TerritoryPart *part,
                 return code->is_postcode && code->district > len && char_is_digit(code->key.data[len]);
         if (part->district && code->district && part->district != code->district)
                 return part->kind == PART_PREFIX && len < code->district;
-        const bool is_name = part->row->is_strict && has_range_shape(code->key);
         if (part->kind == PART_RANGE || (part->kind == PART_NUMBER && index->has_ranges))
-                return !is_name && starts_in_format_of(code->key, part->low);
+                return starts_in_format_of(code->key, part->low);
         if (part->kind == PART_PREFIX || (part->kind == PART_WORD && territory_code_has_space_at(code, len)))
                 return true;
         const bool is_code = part->kind == PART_WORD ? part->district > 0 : part->kind != PART_NAME;
-        if (!is_code || is_name)
-                return false;
-        return (code->is_postcode || !part->row->is_strict) && territory_code_breaks_at(code, len);
+        return is_code && territory_code_breaks_at(code, len);
 }
 
 static MatchGrade part_match_grade(const TerritoryIndex *index, const TerritoryPart *part, const TerritoryCode *code)

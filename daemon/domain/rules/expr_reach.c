@@ -254,20 +254,3 @@ TextList expr_texts(const Expr *expr, const char *field, Arena *arena)
                 }
         return list;
 }
-
-/* A clause that is false instead of unknown makes the whole true only through a negation. */
-static bool node_depends_on(const Node *node, ExprFlag flag, bool is_negated)
-{
-        is_negated = is_negated != node->is_negated;
-        if (node_is_clause(node))
-                return node->property == PROPERTY_NONE && clause_heeds(node, flag) && (is_negated || flag == EXPR_IGNORES_CASE);
-        for (size_t i = 0; i < node->child_count; i++)
-                if (node_depends_on(node->children[i], flag, is_negated))
-                        return true;
-        return false;
-}
-
-bool expr_depends_on(const Expr *expr, ExprFlag flag)
-{
-        return node_depends_on(expr->root, flag, false);
-}

@@ -434,7 +434,7 @@ static void field_read(Response *r, FieldId field, Value *ret)
                 *ret = value_unknown(why);
         if (field == FIELD_EMAIL && ret->type == VALUE_UNKNOWN && place)
                 missing_email_replace(r, ret);
-        if (field == FIELD_CUSTOMER && ret->type == VALUE_UNKNOWN && place && r->source->replaces_empty_customer) {
+        if (field == FIELD_CUSTOMER && ret->type == VALUE_UNKNOWN && place) {
                 empty_customer_replace(r, place, ret);
                 return;
         }

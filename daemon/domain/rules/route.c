@@ -200,17 +200,11 @@ static Party catch_all_owner(Router *router, Text *ret_why)
         return party_is_somebody(owner) ? owner : roster_catch_all(router->roster, route->owner, router->at);
 }
 
-/* Where the search continues after a route whose owner is unknown. */
-static size_t route_after(const RouteTable *table, size_t index)
-{
-        return table->tries_next_route ? index + 1 : table->count - 1;
-}
-
 /* Leaves the object of the route that names the owner open. */
 static void owner_resolve(Router *router, size_t matched, Routed *ret)
 {
         const RouteTable *table = router->table;
-        for (ret->route = matched;; ret->route = route_match(router, route_after(table, ret->route))) {
+        for (ret->route = matched;; ret->route = route_match(router, ret->route + 1)) {
                 Text why;
                 const bool is_last = ret->route == table->count - 1;
                 ret->owner = is_last ? catch_all_owner(router, &why) : route_owner(router, &table->routes[ret->route], &why);
@@ -255,19 +249,16 @@ static Party owner_find(const RouteTable *table, const Roster *roster, Response 
                         FieldId *ret_unknown)
 {
         *ret_unknown = FIELDS_MAX;
-        for (size_t i = 0; i < table->count - 1;) {
+        for (size_t i = 0; i < table->count - 1; i++) {
                 const Route *route = &table->routes[i];
-                if (route->when && expr_eval(route->when, r, arena) != TRUTH_TRUE) {
-                        i++;
+                if (route->when && expr_eval(route->when, r, arena) != TRUTH_TRUE)
                         continue;
-                }
                 const Text id = owner_id(route, roster, r, at);
                 const Party party = roster_owner(roster, roster_canonical_id(roster, id), at);
                 if (party_is_somebody(party))
                         return party;
                 if (route->owner_kind == ROUTE_OWNER_FIELD && id.data && !placeholder_is_identity(id) && *ret_unknown == FIELDS_MAX)
                         *ret_unknown = route->owner_field;
-                i = route_after(table, i);
         }
         return roster_catch_all(roster, table->routes[table->count - 1].owner, at);
 }

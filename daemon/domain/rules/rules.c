@@ -127,15 +127,6 @@ void rules_judge(const RuleSet *rules, Response *r, Arena *scratch, Verdict *ret
         }
 }
 
-static bool matches_ignoring_case(const Rule *rule, Response *r, Arena *arena)
-{
-        Expr *lenient;
-        TextFault fault;
-        return !(expr_flags(rule->when) & EXPR_IGNORES_CASE) && expr_depends_on(rule->when, EXPR_IGNORES_CASE) &&
-               expr_compile(arena, rule->when_text, r->fields, EXPR_IGNORES_CASE, &lenient, &fault) >= 0 &&
-               expr_eval(lenient, r, arena) == TRUTH_TRUE;
-}
-
 Text rules_explain_near_miss(const RuleSet *rules, const Verdict *verdict, Response *r, Arena *arena)
 {
         if (verdict->unreadable_fields != 0) {
@@ -149,9 +140,8 @@ Text rules_explain_near_miss(const RuleSet *rules, const Verdict *verdict, Respo
                 const uint64_t scores = expr_reads(rule->when) & rules->scaled_fields;
                 const bool is_undecided = verdict->truths[i] == TRUTH_UNKNOWN && some_is_known(r, scores) &&
                                           !expr_is_denied(rule->when, scores, r, arena);
-                if (rule->then == THEN_CALL && (is_undecided || matches_ignoring_case(rule, r, arena)))
-                        return arena_join(arena, TEXT("rule \""), rule->name,
-                                          is_undecided ? TEXT("\" cannot be decided at ") : TEXT("\" fails at "),
+                if (rule->then == THEN_CALL && is_undecided)
+                        return arena_join(arena, TEXT("rule \""), rule->name, TEXT("\" cannot be decided at "),
                                           expr_explain(rule->when, r, arena));
         }
         return TEXT_NONE;

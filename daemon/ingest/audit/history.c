@@ -119,7 +119,7 @@ static Text settings_json(const Config *config, Arena *arena)
                 json_object(&w, J_TEXT("topic", source->topic), J_INTEGER("mapping", fit_field_mapping(source)),
                             J_INTEGER("selection", ignore_and_split_hash(source)),
                             J_BOOL("counts_anonymous", source->anonymous == ANONYMOUS_COUNT),
-                            J_BOOL("replaces_empty_customer", source->replaces_empty_customer));
+                            J_BOOL("replaces_empty_customer", true)); /* false in some stored periods */
         }
         json_close(&w, '}');
         json_close(&w, '}');

@@ -82,8 +82,8 @@ static Text misfits_words(const Source *source, const MisfitList *list, bool as_
                 const Misfit *m = list->items[i];
                 buffer_putf(&b, "%s%s", as_list ? "\n- " : i > 0 ? "; " : "", m->words);
                 if (m->what == FIELD_CUSTOMER && !m->is_over && source->anonymous == ANONYMOUS_COUNT)
-                        buffer_putf(&b, " (flagged responses without a customer ID%s are only counted)",
-                                    source->replaces_empty_customer ? " or contact details" : "");
+                        buffer_put_literal(&b, " (flagged responses without a customer ID or contact details are only "
+                                               "counted)");
         }
         const char *separator = as_list ? "\nAvailable keys: " : "; available keys: ";
         for (size_t i = 0; i < list->count; i++)

@@ -373,7 +373,7 @@ static void unstored_explain(const Diagnoser *x, const AuditItem *item, Response
         else if (item->outcome == AUDIT_ANONYMOUS)
                 diagnosis_reason_set(x, "anonymous",
                                      "the response was only counted, because it has no customer ID and %s at that time",
-                                     r->lacks_customer_id ? "the compatibility level was below 0.6"
+                                     r->lacks_customer_id ? "contact details did not replace one"
                                                           : "source.anonymous was \"count\"");
         else
                 diagnosis_reason_set(

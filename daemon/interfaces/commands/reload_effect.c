@@ -85,9 +85,7 @@ static Treatment side_classify_and_route(Effect *e, Side *side, const Source *so
                 side->anonymous += !t.owner.data;
                 side->silent += t.owner.data && !t.alerts;
                 const bool alerts_owner = t.owner.data && t.alerts;
-                side->informed +=
-                        alerts_owner && routed.inform_count > 0 &&
-                        (side->config->defaults.alerts_informed || policy_tells(t.rule->policy, RECIPIENT_INFORM));
+                side->informed += alerts_owner && routed.inform_count > 0;
         }
         side->reviews += answer.memory && answer.review == REVIEW_NEEDED;
         (void)arena_free(answer.memory);

@@ -1,6 +1,5 @@
 /* load.c - files in, one configuration out: all that is read, in the order in which one needs the other. */
 #include "config/channel_usage.h"
-#include "config/compatibility.h"
 #include "config/loader.h"
 #include "config/outbound.h"
 
@@ -261,7 +260,6 @@ static void parts_load(void *userdata)
 {
         static void (*const STEPS[])(Loader *l) = {
                 tree_read,
-                load_compatibility,
                 load_outbound,
                 load_main,
                 load_brand,

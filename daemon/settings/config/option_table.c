@@ -10,10 +10,7 @@ const SectionNames SECTIONS[SECTION_MAX] = {
 
 /* Parents stand before what is in them. */
 const Option OPTIONS[] = {
-        { "compatibility", OPTION_CHOICE, "0.5|0.6|0.7|0.8", .fallback = "\"0.5\"",
-          .sentence = "the release whose defaults apply (0.7 and 0.8 have the same defaults as 0.6); "
-                      "closedloopd -t shows what raising it would change",
-          .also = "compatibility_level" },
+        { "compatibility", OPTION_CHOICE, "0.5|0.6|0.7|0.8", .sentence = "has no effect, and can be removed" },
         { "kafka", OPTION_GROUP, .is_required = true, .needs_restart = true, .sentence = "Kafka connection" },
         { "kafka.brokers", OPTION_TEXT, .is_required = true, .needs_restart = true,
           .sentence = "bootstrap brokers: host:port, separated by commas" },
@@ -100,7 +97,7 @@ const Option OPTIONS[] = {
           .also = "rate_limit|limit" },
         { "quiet.daily_summary", OPTION_FLAG,
           .sentence = "whether daily reminders and updates for managers are combined into one morning message; on by "
-                      "default with compatibility = \"0.6\"" },
+                      "default" },
         { "quiet.quarantine", OPTION_SPAN, .min = 0, .max = 366 * 86400,
           .sentence = "contact cooldown: how long a contacted customer is not called again, unless a response is "
                       "more severe",
@@ -323,7 +320,7 @@ const Option OPTIONS[] = {
         { "hours", OPTION_TEXT,
           .sentence = "default working hours, as in people.csv; without any, people are treated as working around "
                       "the clock" },
-        { "cover_days_off", OPTION_FLAG, .fallback = "false",
+        { "cover_days_off", OPTION_FLAG, .fallback = "true",
           .sentence = "on a part-timer's days off, send their urgent new cases and their escalations to their delegate" },
         { "holidays", OPTION_TEXTS,
           .sentence = "default holiday calendars, such as holidays/de.ics" },
@@ -648,7 +645,7 @@ const Option OPTIONS[] = {
         { "source.fields.*.label", OPTION_TEXT,
           .sentence = "display name; a field with a label appears on the case page, in exports and in templates" },
         { "source.fields.*.in_alerts", OPTION_FLAG,
-          .sentence = "whether alerts show the labelled field; on by default with compatibility 0.6" },
+          .sentence = "whether alerts show the labelled field; on by default" },
         { "source.fields.*.link", OPTION_TEXT,
           .sentence = "URL that the labelled field links to, with {{value}} for its value" },
         { "source.fields.*.unit", OPTION_TEXT, .sentence = "unit for display, such as EUR" },

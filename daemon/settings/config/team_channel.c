@@ -96,18 +96,9 @@ void team_channels_detect(Config *config)
 {
         for (const Setting *group = first_channel_setting(config); group; group = group->next) {
                 Channel *channel = (Channel *)(uintptr_t)channel_of(config, group);
-                channel->is_team |= config->defaults.detects_team_channels &&
-                                    implicit_team_readers_count_up_to_two(config, group) > 1;
+                channel->is_team |= implicit_team_readers_count_up_to_two(config, group) > 1;
                 channel->has_buttons &= !channel->is_team;
         }
-}
-
-bool team_channel_would_be_detected(const Config *config)
-{
-        for (const Setting *group = first_channel_setting(config); group; group = group->next)
-                if (!channel_of(config, group)->is_team && implicit_team_readers_count_up_to_two(config, group) > 1)
-                        return true;
-        return false;
 }
 
 void load_team_channels(Loader *l)
@@ -237,16 +228,9 @@ void team_warnings_write(const Config *config, WallTime now, Buffer *b)
         NoticeNames single = { 0 }, people = { 0 };
         for (const Setting *group = first_channel_setting(config); group; group = group->next) {
                 const Channel *channel = channel_of(config, group);
-                const int readers = implicit_team_readers_count_up_to_two(config, group);
-                if (readers > 1 && !channel->is_team)
-                        buffer_putf(b,
-                                    TEXT_F ":%u: warning: in channel \"" TEXT_F "\": several people read this "
-                                           "channel, but its messages name no recipient%s; add team = true\n",
-                                    TEXT_ARG(group->file), group->line, TEXT_ARG(channel->name),
-                                    has_credentials ? " and let any reader act as that person" : "");
                 if (channel->is_team)
                         mention_warnings_write(config, group, now, b);
-                if (readers == 1 && config->defaults.detects_team_channels && has_credentials)
+                if (has_credentials && implicit_team_readers_count_up_to_two(config, group) == 1)
                         name_add(&single, channel->name);
         }
         for (size_t i = 0; i < config->roster.person_count; i++) {

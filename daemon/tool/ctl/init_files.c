@@ -248,13 +248,11 @@ static Text main_config_text(Arena *arena, const InitAnswers *a)
                     "# Written by closedloopctl init. See closedloopd.conf(5). The field mapping is in sources.d.\n"
                     "# Check a change with closedloopctl reload --plan, and apply it with closedloopctl reload.\n"
                     "# While the service is stopped, check it with sudo closedloopd -t.\n\n"
-                    "compatibility = \"0.6\";    # use the defaults of this version; see "
-                    "docs/operations/upgrading.md\ntime_zone = %s;\n",
+                    "time_zone = %s;\n",
                     conf_quote(arena, a->time_zone));
         if (a->hours.len > 0)
                 buffer_putf(&b, "hours = %s;    # default working hours; people.csv overrides them\n",
                             conf_quote(arena, a->hours));
-        buffer_put_literal(&b, "cover_days_off = true;    # delegates in people.csv cover part-timers' days off\n");
         buffer_putf(&b, "operators = [ %s ];    # people who are notified of problems with the service\n\n",
                     conf_quote(arena, manager_id(arena, a)));
         if (a->columns) {

@@ -18,8 +18,6 @@ typedef struct LadderScene {
         Party catch_all;
         const Text *inform; /* the route's list */
         size_t inform_count;
-        bool alerts_informed; /* with the first alert, if no step names them */
-        bool collapses_overtaken_steps; /* see rung_can_be_overtaken() */
         Response *response; /* for recipients that a field names; may be NULL */
         WallTime submitted_at;
         WallTime window_ends_at;
@@ -27,7 +25,8 @@ typedef struct LadderScene {
         bool holds; /* `now` is in doubt: what is overdue by it, alerts aside, keeps its time */
 } LadderScene;
 
-/* The whole ladder, for a case that opens or opens again. */
+/* The whole ladder, for a case that opens or opens again. People whom the route informs get the first alert, unless a
+ * step names them. */
 StepList ladder_plan(const LadderScene *scene, Arena *arena);
 
 /* The waiting steps for another owner: who was told stays told, what waited goes to the new owner and their manager.

@@ -65,7 +65,6 @@ typedef struct Territory {
         Text pattern; /* "BR-S", or with one '*' at its very end: "DE-*" (also "DE-" itself), "*" (any but none); see also territory_parts.h */
         Text owner; /* a person, then a group */
         WallTime from, until;
-        bool is_strict; /* below level 0.6: a value such as "07-04" is neither in a range nor in the code "07" */
 } Territory;
 
 /* Each list is sorted by its _order() below, and of rows with the same key no two are in force at the same time; the

@@ -35,7 +35,7 @@ enum {
 };
 bool expr_is_field_name(Text name);
 
-/* The audit stores these bits. */
+/* The audit stores these bits, and compiles the rules of past periods with those that they had. */
 typedef enum ExprFlag {
         EXPR_IGNORES_CASE = 1 << 0,          /* in =, != and in, except for id and customer */
         EXPR_MISSING_TEXT_IS_EMPTY = 1 << 1, /* it equals, contains and matches nothing, instead of being unknown */
@@ -46,8 +46,6 @@ typedef enum ExprFlag {
  * known one), a number off a scale that can never match, are errors. Messages say what is allowed. */
 int expr_compile(Arena *arena, Text source, const FieldTable *fields, unsigned flags, Expr **ret, TextFault *reterr) MUST_CHECK;
 unsigned expr_flags(const Expr *expr);
-/* Could this flag change whether the expression is true? */
-bool expr_depends_on(const Expr *expr, ExprFlag flag);
 
 /* One of our own, in static memory; its patterns are compiled by regex_builtin(). */
 const Expr *expr_builtin(Arena *arena, Text source, const FieldTable *fields);

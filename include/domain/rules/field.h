@@ -215,7 +215,6 @@ typedef struct Source {
         Span updates;                /* 0: what comes again once it is in a case is a repeat */
         Span max_age;
         Anonymous anonymous;
-        bool replaces_empty_customer; /* like a placeholder, if there is a phone number or email address */
         bool is_confidential; /* all its answers are only counted, and that is meant */
         bool is_of_churn;     /* it has no score, and exists for the rule pilot.left */
         Retention retention;

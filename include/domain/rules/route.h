@@ -27,7 +27,6 @@ typedef struct Route {
 typedef struct RouteTable {
         const Route *routes;
         size_t count; /* the last one matches always and names somebody */
-        bool tries_next_route; /* for an unknown owner, instead of going straight to the last one */
 } RouteTable;
 
 bool routes_have_owner(const RouteTable *table, RouteOwnerKind kind);

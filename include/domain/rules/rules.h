@@ -78,8 +78,8 @@ static inline Severity verdict_severity(const Verdict *verdict)
  * Also unjudgeable, however good its scores are: an unreadable value might have opened a case. */
 void rules_judge(const RuleSet *rules, Response *r, Arena *scratch, Verdict *ret);
 
-/* Why there is no call although the score is known and does not rule one out: a call rule cannot read a value, lacks one, or
- * finds it in another letter case. Absent: there is no such rule. Not once the response is kept. */
+/* Why there is no call although the score is known and does not rule one out: a call rule cannot read a value, or lacks
+ * one. Absent: there is no such rule. Not once the response is kept. */
 Text rules_explain_near_miss(const RuleSet *rules, const Verdict *verdict, Response *r, Arena *arena);
 
 /* expr_words() of the most severe rule that asks for a call because of the customer's words. */

@@ -313,24 +313,8 @@ typedef struct Edition {
         Text files; /* absent in a Config that was loaded from an edition */
 } Edition;
 
-/* The defaults that the option `compatibility` selects. Only the loader reads the level itself. */
-typedef struct Defaults {
-        bool shows_fields_in_alerts;
-        bool detects_team_channels;
-        bool ignores_case;
-        bool reads_missing_text_as_empty;
-        bool replaces_empty_customer;
-        bool tries_next_route;
-        bool alerts_informed;
-        bool questions_unknown_owners; /* at a reload */
-        bool collapses_overtaken_steps;
-        bool has_daily_summary;
-        bool matches_territory_codes; /* see Territory.is_strict */
-} Defaults;
-
 typedef struct Config {
         Arena *arena;
-        Defaults defaults;
         Text path; /* of the main file */
         Text folder;
         WallTime loaded_at;

@@ -219,12 +219,7 @@ Setting *loader_next(Loader *l, Section section, const Setting *before);
 Expr *loader_expression(Loader *l, const Setting *setting, const Source *only);
 /* "when" of a rule or a route, which can match. NULL: there is none, or after reporting. */
 Expr *loader_condition(Loader *l, const Setting *group, unsigned flags);
-/* The ExprFlag bits of a condition that notifies when it is true: a call or review rule, or a live route. */
-unsigned loader_alerting_flags(const Loader *l);
 
 /* Is there such a person, group or field? A bare name that is a group's becomes one. False after reporting; a missing
  * person or group is only a warning, because an export may have dropped them. */
 bool loader_recipient(Loader *l, const Setting *where, Recipient *recipient);
-
-/* Warns of a territory in a condition that territories.csv writes in another case. */
-void loader_check_territories(Loader *l, const Setting *when, const Expr *expr);

@@ -11,8 +11,6 @@ void load_team_channels(struct Loader *l);
 /* Detects team channels without reporting errors. It is for a configuration that is not in use yet, and whose roster
  * has grown since it was loaded. */
 void team_channels_detect(Config *config);
-/* Returns whether detection would turn any further channel into a team channel. */
-bool team_channel_would_be_detected(const Config *config);
 /* Writes the warnings and notices about team channels for `closedloopd -t`, one per line. */
 void team_warnings_write(const Config *config, WallTime now, Buffer *b);
 

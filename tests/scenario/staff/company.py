@@ -79,7 +79,7 @@ class Company:
         if self.has_working_window:
             main = main.replace('window = "24 hours"', 'window = "8 working hours"')
         files_write(folder, {
-            "closedloopd.conf": main + "cover_days_off = true;\n" * self.covers_days_off,
+            "closedloopd.conf": main + "cover_days_off = false;\n" * (not self.covers_days_off),
             "people.csv": self.people_csv(),
             "groups.csv": f"group,member,hours,manager,assign\n{GROUP},{';'.join(MEMBERS)},Mo-Fr 09:00-17:00,{MANAGERS[0]},{self.assign}\n",
         })
@@ -108,7 +108,7 @@ def base_write(folder, ctl):
                     "--brokers", "127.0.0.1:1", "--time-zone", "UTC", "--hours", "Mo-Fr 09:00-17:00",
                     "--rep", f"{CATCH_ALL}@example.com", "--manager", f"{MANAGERS[0]}@example.com"], check=True, capture_output=True)
     main = (folder / "closedloopd.conf").read_text(encoding="utf-8")
-    main = main.replace('# { when = "exists territory"', '{ when = "exists territory"').replace("\ncover_days_off", "\n# cover_days_off")
+    main = main.replace('# { when = "exists territory"', '{ when = "exists territory"')
     channels = [f'{{ name = "mail-{who}"; type = "email"; smtp = "smtp://{who}.example.com"; from = "loop@example.com"; }}'
                 for who in (*plain_people(), "customers")]
     channels.append(f'{{ name = "{ROOM}"; type = "slack"; url = "https://hooks.example.com/team"; team = true; }}')

@@ -35,9 +35,8 @@ def test_the_program_says_all_that_is_wrong_and_nothing_else(env: Env):
             continue
         wanted = re.sub(r"(?m)^in status: .*\n", "", (folder / "expect").read_text(encoding="utf-8"))     # -t shows no status
         said = checked(env, folder.name, "-t")
-        # Only -t warns of channels and tables that are of no use, as some in the base configuration are, and of its level.
-        loading = re.split(r"(?m)^.*: warning: (?:.*people cannot record|no route|channel \S+ is not used)|^notice: with compatibility",
-                           said.stderr)[0]
+        # Only -t warns of channels and tables that are of no use, as some in the base configuration are.
+        loading = re.split(r"(?m)^.*: warning: (?:.*people cannot record|no route|channel \S+ is not used)", said.stderr)[0]
         loading = loading.replace(str(env.folder / folder.name), "DIR")
         assert loading == wanted, f"{folder.name}: expected\n{wanted}but it said\n{said.stderr}"
         is_wrong = any(": warning: " not in line and not line.startswith(" ") for line in wanted.splitlines())

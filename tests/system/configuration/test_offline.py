@@ -110,7 +110,7 @@ def test_a_condition_that_is_never_false_gets_a_warning(env: Env):
             "source = 'relationship'", "comment not contains 'a' or comment not contains 'b'", "threatens_to_leave or not exists comment",
             "nps <= 6 or csat > 2", "not (nps <= 6 or csat <= 2)"]
     rules = "rules = (\n" + ",\n".join(f'{{ name = "r{n}"; when = "{when}"; }}' for n, when in enumerate(always + fair)) + ");"
-    found = warnings(checkout(env, 'compatibility = "0.6";', rules=rules), "is always true")
+    found = warnings(checkout(env, rules=rules), "is always true")
     assert [(always + fair)[int(re.search(r'rule "r(\d+)"', line)[1])] for line in found] == always
     assert "nps ranges from 0 to 10" in found[0] and "the part that begins with" in found[-1]
 

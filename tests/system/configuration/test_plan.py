@@ -108,8 +108,7 @@ def test_tables_and_channels_that_nothing_uses_cause_warnings(env: Env):
     for said in (check, ctl(env, "reload")):
         assert "territories.csv: warning: no route uses this table" in said and "groups.csv: warning" in said, said
         assert '{ when = "exists territory"; owner = "territory"; },' in said and 'channel "room" is not used' in said, said
-    env.config("127.0.0.1:9", "nothing", None, room | territories(UKI="desk") | {MAIN: {"reports.wins": "room", "hours": "24/7",
-                                                                                        "compatibility": "0.5"}})
+    env.config("127.0.0.1:9", "nothing", None, room | territories(UKI="desk") | {MAIN: {"reports.wins": "room", "hours": "24/7"}})
     assert subprocess.run([DAEMON, "-t", "-c", daemon.config], capture_output=True, text=True, check=True).stderr == ""
     assert "No recent responses were compared" in ctl(env, "reload", "--plan")
 

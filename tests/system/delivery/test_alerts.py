@@ -2,11 +2,10 @@
 
 import json
 import re
-import subprocess
 from datetime import UTC, datetime, timedelta
 
 from harness.chats import CHATS, channel, checked, page, types_hold
-from harness.core import DAEMON, PEOPLE, ROOT, Env, eventually, instant_text, person
+from harness.core import PEOPLE, ROOT, Env, eventually, instant_text, person
 from harness.forms import Page
 from harness.mailserver import ADDRESS
 from harness.reply_team import Team, complaint, reply_to, tap
@@ -58,7 +57,7 @@ TYPES = ["email", *(chat.type for chat in CHATS)]
 class Company:
     """One rep for each type of channel, named after it. Each also manages a colleague."""
 
-    def __init__(self, env: Env, level="0.6", fields=None, files=None, chat_names=None):
+    def __init__(self, env: Env, fields=None, files=None, chat_names=None):
         self.env, self.receivers, self.count = env, env.receivers(http=0, smtp=0), 0
         self.topic = env.topic(env.kafka())
         for chat in CHATS:
@@ -71,8 +70,7 @@ class Company:
         people += [person(f"under-{kind}", "Ben Okoye", channels="hook-ben", manager=kind) for kind in TYPES]
         self.daemon = env.daemon(env.config(env.kafka(), self.topic, self.receivers, {
             "people.csv": [row | {"chat_name": names.get(row["id"], "")} for row in people],
-            "closedloopd.conf": {"web": web, "routes": ({"when": "exists rep", "owner": "field:rep"}, {"owner": "ana"})}
-            | {"compatibility": level},
+            "closedloopd.conf": {"web": web, "routes": ({"when": "exists rep", "owner": "field:rep"}, {"owner": "ana"})},
             "sources.d/survey.conf": {"source": {"fields": FIELDS | (fields or {})}},
             "channels.d/chats.conf": {"channels": (*chats, mail)}} | (files or {}))).start()
 
@@ -202,13 +200,6 @@ def test_every_score_is_shown_and_the_one_that_opened_the_case_comes_first(env: 
     assert "Satisfaction: 1 of 5 · Likelihood to recommend: 9 of 10" in Page(link.replace("https://loop.example.com", company.address)).text
     listed = Page(f"{company.address}/cases/{token('joe')}").text
     assert "1 of 5" in listed and "9 of 10" not in listed
-
-
-def test_without_the_level_a_field_has_to_ask_to_be_shown(env: Env):
-    company = Company(env, level=None, fields={"shop": {"at": "shop", "label": "Shop", "in_alerts": True}})
-    assert all("Shop: Leeds" in text and "7731" not in text for text in shown(company.alert(shop="Leeds")).values())
-    notice = subprocess.run([DAEMON, "-t", "-c", company.daemon.config], capture_output=True, text=True, check=True).stderr
-    assert 'notice: with compatibility = "0.6", ' in notice and "alerts would show the fields that have a label" in notice
 
 
 def test_a_customised_template_gets_nothing_appended(env: Env):

@@ -124,7 +124,7 @@ def test_each_chat_service_gets_the_test_in_a_team_channel(env: Env) -> None:
         answer(terminal, ("Send a test", ""), ("accepted the test", None), *chat_ids, ("Working hours", ""), ("Deadline", ""), ("Write", ""))
         assert terminal.process.wait(60) == 0
         main = (env.folder / name / "closedloopd.conf").read_text()
-        assert "team = true;" in main and 'compatibility = "0.6";' in main and "smtp" not in main
+        assert "team = true;" in main and "compatibility" not in main and "smtp" not in main
 
 
 def test_a_webhook_gets_a_signed_alert_whose_link_records_a_call(env: Env) -> None:

@@ -301,7 +301,6 @@ def default_config(folder: Path, bootstrap: str, topic: str, hook_url: str) -> d
                   for p in PEOPLE)
     return {
         "closedloopd.conf": {
-            "compatibility": "0.6",
             "kafka": {"brokers": bootstrap, "group": "closedloopd"},
             "store": {"sqlite": str(folder / "closedloop.db")},
             "metrics": {"listen": f"127.0.0.1:{free_port()}"},

@@ -102,16 +102,12 @@ def test_damage_to_a_part_is_reported_and_a_dismissal_hides_no_later_one(env: En
     site.reported("12 of 120 records could not be classified")
 
 
-@pytest.mark.parametrize("level", ["0.6", "0.5"])
-def test_a_missing_text_or_customer_id_loses_nobody_or_is_reported(env: Env, level):
-    site = Survey(env, {MAIN: {"compatibility": level}}).start()
+def test_a_missing_text_or_customer_id_loses_nobody(env: Env):
+    site = Survey(env).start()
     for number, (key, damage) in enumerate((("plan", lambda r: r.pop("plan")), ("customer", renamed("customer", "customerId"))), 1):
         site.send(batch(key, damage))
-        if level == "0.5":
-            site.reported("10 of 40 dissatisfied", f"{key} is missing from the record")
-        else:
-            assert len(site.daemon.ctl("cases", "--limit", 100)) == 40 * number
-            site.is_quiet()
+        assert len(site.daemon.ctl("cases", "--limit", 100)) == 40 * number
+        site.is_quiet()
 
 
 def test_operators_hear_of_a_missing_text_that_a_rule_requires(env: Env):

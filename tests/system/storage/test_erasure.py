@@ -56,19 +56,27 @@ def test_broken_json_is_erased_however_it_escapes_the_id(env: Env) -> None:
     assert [b"170" in bytes(value) for value, in kept] == [True, True], kept
 
 
-@pytest.mark.parametrize(("level", "petra", "nadia"), [("0.6", "--customer guest/r-5", "nadia@example.org"), ("0.5", "--case 5", "without an ID")],
-                         ids=["0.6", "0.5"])
-def test_only_an_unambiguous_match_is_exported_or_erased(env: Env, level: str, petra: str, nadia: str) -> None:
-    """Petra's second response and Nadia's have no customer ID; from level 0.6, they get one."""
+@pytest.mark.parametrize(("maps_customer", "petra", "nadia"),
+                         [(True, "--customer guest/r-5", "nadia@example.org"), (False, "--case 5", "without an ID")], ids=["guests", "unmapped"])
+def test_only_an_unambiguous_match_is_exported_or_erased(env: Env, maps_customer: bool, petra: str, nadia: str) -> None:
+    """Petra's second response and Nadia's have no customer ID. They get one only while the source maps that field."""
     company = Company(env)
-    company.main["compatibility"] = level
-    company.files["sources.d/survey.conf"]["source.anonymous"] = "case"
+    source = company.files["sources.d/survey.conf"]
+    source["source.anonymous"] = "case"
+
+    def map_customer(path: str | None) -> None:
+        source["source.fields.customer"] = path
+        company.configure()
+        company.ctl("reload", "--yes")
+
     company.start()
     add(company, person("C-LANG", "Petra Lang", mail=PETRA, phone="+44 7700 900123"),
-        person("C-2", "Tom Berg", mail="office@shop.example"), person("C-3", "Ute Berg", mail="office@shop.example"),
-        person(None, "Nadia Noid", mail="nadia@example.org") | {"response_id": "r-4"},
-        person(None, "Petra Lang", phone="07700 900123") | {"response_id": "r-5"},
-        person("ACME", "Al First", mail="al@acme.example"), person("007", "Typo Tim", mail="tmi@example.org"))
+        person("C-2", "Tom Berg", mail="office@shop.example"), person("C-3", "Ute Berg", mail="office@shop.example"))
+    map_customer("customer.id" if maps_customer else None)
+    add(company, person(None, "Nadia Noid", mail="nadia@example.org") | {"response_id": "r-4"},
+        person(None, "Petra Lang", phone="07700 900123") | {"response_id": "r-5"})
+    map_customer("customer.id")
+    add(company, person("ACME", "Al First", mail="al@acme.example"), person("007", "Typo Tim", mail="tmi@example.org"))
     company.kafka.produce(company.topic, [person("ACME", "Bo Second", mail="bo@acme.example")])
     company.kafka.produce_raw(company.topic, [raw_line(f"broken; {text}".encode()) for text in (PETRA.upper(), "Tom Berg", "t@berg.example", "Jo Smith")])
     eventually(lambda: len(company.ctl("dead-letters")) == 4, "all is read")
@@ -232,7 +240,7 @@ def test_the_receipt_names_digests_and_open_commitments(env: Env) -> None:
 
 def test_erasing_an_address_covers_a_response_that_was_only_counted(env: Env) -> None:
     company = Company(env)
-    company.main["compatibility"] = "0.5"       # from 0.6, a response with an address opens a case
+    company.files["sources.d/survey.conf"]["source.fields.customer"] = None       # or the address would replace the ID
     company.files["sources.d/survey.conf"]["source.anonymous"] = "count"
     company.start()
     company.kafka.produce(company.topic, [person(None, "Petra Lang", mail=PETRA), person(None, "Nadia Noid", mail="nadia@example.org")])

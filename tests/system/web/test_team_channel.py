@@ -297,11 +297,8 @@ def test_detection_and_contradictions(env: Env) -> None:
     assert "replace shared with team = true" in check(shared=True) and "cannot be combined with shared" in check(shared=True, team=True)
     assert "buttons has no effect" in check("mattermost", buttons=True) and team_only not in check(team=False)
 
-    team.main["compatibility"] = None
-    assert re.search("add team = true.*would be a team channel", check(), re.DOTALL) and team_only not in check()
     assert "team = true" not in check(team=False) and team_only in check(team=True)
 
-    team.main["compatibility"] = "0.6"
     ana = team.people["ana"]
     team.people = {who: row | {"channels": "hook-ana"} for who, row in team.people.items()}
     team.people |= {"ana": ana | {"until": "2020-01-01"}, "ana again": ana | {"from": "2020-02-01"}}

@@ -60,7 +60,5 @@ int case_reroute(Txn *tx, Subject *s, Response *r, Severity before)
         const int error = severity_changes_owner(tx, &s->c, r, before, &routed)
                                   ? case_reassign_to_routed_owner(tx, s, routed.owner)
                                   : 0;
-        return error < 0 || routed.is_shadow || !tx->config->defaults.alerts_informed
-                       ? error
-                       : informed_recipients_alert(tx, s, &routed);
+        return error < 0 || routed.is_shadow ? error : informed_recipients_alert(tx, s, &routed);
 }

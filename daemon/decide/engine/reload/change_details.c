@@ -74,7 +74,7 @@ static Text route_configured_owner(const Config *config, size_t index)
  * out of the roster must not block a reload. */
 static void unknown_owners_report(const Config *running, const Config *planned, Arena *arena, Change *change)
 {
-        for (size_t i = 0; i < planned->routes.count && planned->defaults.questions_unknown_owners; i++) {
+        for (size_t i = 0; i < planned->routes.count; i++) {
                 const Text owner = route_configured_owner(planned, i);
                 bool is_known = !owner.data || roster_resolve(&planned->roster, owner).data ||
                                 roster_resolve(&running->roster, owner).data;

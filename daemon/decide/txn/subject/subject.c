@@ -67,8 +67,6 @@ void subject_scene(Txn *tx, Subject *s, Party owner)
                 .absences = session_absences(tx->session),
                 .owner = owner,
                 .catch_all = txn_catch_all(tx),
-                .alerts_informed = tx->config->defaults.alerts_informed,
-                .collapses_overtaken_steps = tx->config->defaults.collapses_overtaken_steps,
                 .response = s->response,
                 .submitted_at = s->c.submitted_at,
                 .window_ends_at = s->c.window_ends_at,

@@ -48,7 +48,7 @@ void load_quiet(Loader *l)
         const Setting *group = setting_get(l->tree->main, "quiet"), *together = setting_get(group, "together"),
                       *limit = setting_get(group, "at_most");
         Quiet *quiet = &l->config->quiet;
-        quiet->has_daily_summary = setting_get(group, "daily_summary") ? setting_flag(group, "daily_summary") : l->config->defaults.has_daily_summary;
+        quiet->has_daily_summary = !setting_get(group, "daily_summary") || setting_flag(group, "daily_summary");
         config_summary_recipients_mark(l->config);
         quiet->together = setting_span(group, "together");
         if (together)

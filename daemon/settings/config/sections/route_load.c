@@ -163,14 +163,13 @@ void load_routes(Loader *l)
 {
         Route *routes = arena_array(l->arena, Route, setting_count(l->tree->sections[SECTION_ROUTE]) + 1);
         l->config->routes.routes = routes;
-        l->config->routes.tries_next_route = l->config->defaults.tries_next_route;
         for (const Setting *group = NULL; (group = loader_next(l, SECTION_ROUTE, group));) {
                 Route *route = &routes[l->config->routes.count++];
                 route->is_control = text_is(setting_text(group, "mode"), "control");
                 route->is_shadow = route->is_control || text_is(setting_text(group, "mode"), "shadow");
                 route->name = setting_text(group, "name");
                 route->when_text = setting_text(group, "when");
-                route->when = loader_condition(l, group, EXPR_HAS_SEVERITY | (route->is_shadow ? 0 : loader_alerting_flags(l)));
+                route->when = loader_condition(l, group, EXPR_HAS_SEVERITY | (route->is_shadow ? 0 : EXPR_MISSING_TEXT_IS_EMPTY));
                 route_owner(l, group, route);
                 route_inform(l, group, route);
         }

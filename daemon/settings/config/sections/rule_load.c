@@ -62,8 +62,7 @@ static Expr *expression_compile(Loader *l, const Setting *setting, unsigned flag
 {
         Expr *expr;
         TextFault fault;
-        flags |= l->config->defaults.ignores_case ? EXPR_IGNORES_CASE : 0;
-        if (expr_compile(l->arena, setting->text, &l->config->fields, flags, &expr, &fault) < 0) {
+        if (expr_compile(l->arena, setting->text, &l->config->fields, flags | EXPR_IGNORES_CASE, &expr, &fault) < 0) {
                 const bool is_unknown = text_starts(fault.message, TEXT("unknown field"));
                 const bool lists_fields = is_unknown && !text_ends(fault.message, TEXT("?"));
                 /* Where a source or a model could not be read, its fields are unknown for that reason. */
@@ -83,11 +82,6 @@ Expr *loader_expression(Loader *l, const Setting *setting, const Source *only)
         if (expr)
                 condition_warn_if_always_true(l, setting, expr, only);
         return expr;
-}
-
-unsigned loader_alerting_flags(const Loader *l)
-{
-        return l->config->defaults.reads_missing_text_as_empty ? EXPR_MISSING_TEXT_IS_EMPTY : 0;
 }
 
 /* ---- what the scales allow -------------------------------------------------------------------------------------- */
@@ -127,8 +121,6 @@ Expr *loader_condition(Loader *l, const Setting *group, unsigned flags)
         Expr *expr = when ? expression_compile(l, when, flags) : NULL;
         if (expr)
                 check_scales(l, when, expr);
-        if (expr && !l->config->defaults.ignores_case)
-                loader_check_territories(l, when, expr);
         return expr;
 }
 
@@ -161,7 +153,7 @@ static void rule_read(Loader *l, const Setting *group, Rule *ret)
                 .overrides = setting_flag(group, "overrides"),
         };
         (void)rule_then_parse(setting_text(group, "then"), &rule.then); /* else it was complained of */
-        rule.when = loader_condition(l, group, rule.then == THEN_CALL || rule.then == THEN_REVIEW ? loader_alerting_flags(l) : 0);
+        rule.when = loader_condition(l, group, rule.then == THEN_CALL || rule.then == THEN_REVIEW ? EXPR_MISSING_TEXT_IS_EMPTY : 0);
         (void)severity_parse(setting_text(group, "severity"), &rule.severity);
         if (rule.then == THEN_CALL ? setting_get(group, "then") : setting_get(group, "policy"))
                 rule.policy = rule_policy(l, group);

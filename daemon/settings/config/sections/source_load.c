@@ -159,7 +159,7 @@ static void display_read(Loader *l, const Setting *s, FieldPlace *place)
         const Setting *link = setting_get(s, "link");
         place->unit = setting_text(s, "unit");
         place->label = setting_text(s, "label");
-        place->in_alerts = setting_get(s, "in_alerts") ? setting_flag(s, "in_alerts") : l->config->defaults.shows_fields_in_alerts;
+        place->in_alerts = !setting_get(s, "in_alerts") || setting_flag(s, "in_alerts");
         if (place->label.len == 0 && (link || setting_flag(s, "in_alerts")))
                 setting_error(l, s, "field %s: %s requires a label, because only labelled fields are shown", quoted(l, s->name),
                               link ? "link" : "in_alerts");
@@ -413,7 +413,6 @@ static void source_read(Loader *l, const Setting *group, Source *ret)
                 .zone = loader_zone(l, setting_text(group, "time_zone"), &fault),
                 .max_age = setting_span(group, "max_age"),
                 .anonymous = text_is(setting_text(group, "anonymous"), "case") ? ANONYMOUS_CASE : ANONYMOUS_COUNT,
-                .replaces_empty_customer = l->config->defaults.replaces_empty_customer,
                 .retention = retention_read(l, group),
                 .stops_at_gap = text_is(setting_text(group, "expired"), "stop"),
                 .ignores_tombstones = text_is(setting_text(group, "tombstones"), "ignore"),

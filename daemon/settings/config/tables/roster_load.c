@@ -898,7 +898,6 @@ static const Zone *owner_zone(const Loader *l, Text owner)
 static Territory territory_read(const RosterRow *row)
 {
         Territory t = { .pattern = row->id, .owner = row->fault ? TEXT("(several)") : cell_party(row, TERRITORY_OWNER) };
-        t.is_strict = !row->l->config->defaults.matches_territory_codes;
         if (!t.owner.data) {
                 row_fault(row, "owner is empty" TO_CATCH_ALL);
                 t.owner = TEXT("(nobody)");
@@ -956,20 +955,6 @@ static void territories_check_case(Loader *l)
                                 "territory %s differs from %s on line %u only in letter case, so they are separate "
                                 "territories; use the same spelling for both",
                                 quoted(l, b->id), quoted(l, a->id), a->line);
-        }
-}
-
-void loader_check_territories(Loader *l, const Setting *when, const Expr *expr)
-{
-        const Roster *roster = &l->config->roster;
-        TextList list = expr_texts(expr, "territory", l->scratch);
-        for (size_t i = 0; i < list.count; i++) {
-                Text listed = roster_canonical_territory(roster, list.texts[i]);
-                if (text_equal(listed, list.texts[i]))
-                        continue;
-                setting_warning(l, when, "territory %s is spelt %s in territories.csv, and territories are case-sensitive",
-                                quoted(l, list.texts[i]), quoted(l, listed));
-                l->config->fields.roster = NULL; /* the condition must still see the spelling that it expects */
         }
 }
 

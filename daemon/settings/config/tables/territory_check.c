@@ -8,7 +8,6 @@ enum {
         SCRATCH_BYTES = 1024,
         /* The limit per kind of warning. A table of codes such as "1000-001" would otherwise get one for each row. */
         WARNINGS_MAX = 5,
-        NAMED_ROWS_MAX = 10,
         POSTCODE_DIGITS_MIN = 4,
 };
 
@@ -72,9 +71,6 @@ static bool parts_conflict(const TerritoryPart *a, const TerritoryPart *b)
         const bool has_range = a->kind == PART_RANGE || b->kind == PART_RANGE;
         const bool are_whole_rows = territory_part_is_whole_row(a) && territory_part_is_whole_row(b);
         if (!has_range && (a->kind != b->kind || are_whole_rows))
-                return false;
-        /* Names such as "Portland, OR" and "Salem, OR" share an item by accident. */
-        if ((a->kind == PART_NAME || a->kind == PART_AREA) && a->row->is_strict)
                 return false;
         const bool have_same_format = a->low.len == b->low.len && a->district == b->district;
         return !is_nested && have_same_format && !text_equal(a->row->owner, b->row->owner) &&
@@ -182,35 +178,6 @@ static void shadowed_prefixes_check(Loader *l)
         }
 }
 
-/* Warns of rows that are now read as ranges or lists. A configuration below compatibility level 0.6 may date from
- * when every row was a name or a prefix. */
-static void names_now_read_as_ranges_check(Loader *l)
-{
-        const Roster *roster = &l->config->roster;
-        const TerritoryIndex *index = roster->territory_index;
-        bool *is_named = arena_array(l->scratch, bool, roster->territory_count + 1);
-        Buffer names = buffer_in(l->scratch);
-        size_t count = 0;
-        for (const TerritoryPart *part = index->parts; part < index->parts + index->count; part++) {
-                bool *named = &is_named[part->row - roster->territories];
-                if (*named || !part->row->is_strict || (part->kind != PART_RANGE && territory_part_is_whole_row(part)))
-                        continue;
-                *named = true;
-                if (++count <= NAMED_ROWS_MAX)
-                        buffer_putf(&names, "%s%s (line %u)", count > 1 ? ", " : "", quoted(l, part->row->pattern),
-                                    row_of(l, part->row)->line);
-        }
-        if (count > NAMED_ROWS_MAX)
-                buffer_putf(&names, " and %zu more", count - NAMED_ROWS_MAX);
-        if (count > 0)
-                report_warning(
-                        l->report, l->territory_rows->file, 0,
-                        "these rows are read as ranges or lists, so they also match each value within them: %s. If "
-                        "that is intended, set compatibility = \"0.6\". If a row is just a name, add a row for each "
-                        "value that belongs to somebody else",
-                        buffer_text(&names).data);
-}
-
 static bool is_range_prefix_or_list(const TerritoryIndex *index, Text pattern)
 {
         for (const TerritoryPart *part = index->parts; part < index->parts + index->count; part++)
@@ -243,7 +210,6 @@ void roster_check_territories(Loader *l)
         overlaps_check(l);
         shadowed_prefixes_check(l);
         malformed_ranges_check(l);
-        names_now_read_as_ranges_check(l);
 }
 
 const char *territory_pattern_fault(Text pattern)
