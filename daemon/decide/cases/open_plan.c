@@ -121,13 +121,6 @@ int opening_plan(Txn *tx, CaseOpening *o)
                         return r;
         }
 
-        /* If a complaint reopens a case, the manager may have to be told who did that. */
-        if (request->complaint && event->has_steps) {
-                r = reopening_report(tx, s, PHRASE("%who% reopened the case with another complaint."), event);
-                if (r < 0)
-                        return r;
-        }
-
         if (o->is_over_budget)
                 alert_delay_to_next_day(tx, o);
         if (request->waited)

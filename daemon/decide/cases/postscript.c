@@ -62,8 +62,7 @@ int case_reopen(Txn *tx, Subject *s, Text by, WallTime submitted)
         };
         subject_scene(tx, s, owner_cover(tx, owner, &event));
         event_start_escalation(tx, s, event.mode, submitted, &event);
-        const int r = reopening_report(tx, s, PHRASE("%who% reopened the case by changing the contact details."), &event);
-        return r < 0 ? r : case_apply(tx, s, &event, &outcome);
+        return case_apply(tx, s, &event, &outcome);
 }
 
 /* A more severe rule with "4 working hours" is stricter than "24 hours" even on a Friday, when its deadline is later. */

@@ -295,10 +295,9 @@ Text outbox_note(const Txn *tx, const Subject *subject, const Delivery *row)
                                             : PHRASE("%who% has acted on your request for help."),
                     subject->answered_by, subject->answer);
         const bool is_for_asker = subject->answered_by.data && row->why == subject->asker_role;
-        const bool is_doubt =
-                (row->message == MESSAGE_OUTCOME_QUESTIONED || row->message == MESSAGE_OUTCOME_CHECK) && subject->doubt;
+        const bool is_doubt = row->message == MESSAGE_OUTCOME_CHECK && subject->doubt;
         if (is_doubt)
-                subject_say(&answer, subject->doubt, subject->doubted, TEXT_NONE);
+                subject_say(&answer, subject->doubt, TEXT_NONE, TEXT_NONE);
         const Subject *s = (row->message == MESSAGE_NOTE && is_for_asker) || is_doubt ? &answer : subject;
         const Text recipient = row->recipient;
         const Person *reader = roster_person(&tx->config->roster, recipient, tx->now),

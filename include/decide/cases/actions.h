@@ -54,11 +54,6 @@ int closing_warning(const Txn *tx, const Case *c, const char **ret) MUST_CHECK;
 /* Notifies the manager of a claimed resolution with a commitment beyond resolution.at_most: the customer is not asked until then. */
 void outcome_delay_report(Txn *tx, Subject *s, CaseEvent *event);
 
-/* outcome_triggers.c */
-/* Adds the manager to those who hear of a doubtful outcome, such as one that overrides the customer's no. */
-int outcome_doubt_report(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
-void outcome_question(Txn *tx, const Subject *s, CaseEvent *event); /* a commitment is declined */
-
 /* details.c */
 const char *detail_parse(ContactDetail detail, Text typed, Arena *arena, Text *ret); /* the problem; NULL: valid */
 /* After a correction: a case that was closed as unreachable reopens with a new number or address. */

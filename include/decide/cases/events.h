@@ -27,8 +27,6 @@ int case_forecast(Txn *tx, const Subject *s, WallTime until, size_t max, Arena *
 int case_postscript(Txn *tx, const Subject *s, Message message, bool is_urgent, StepList *ret) MUST_CHECK;
 /* It is open again, with an alert, as for an answer that was given then. */
 int case_reopen(Txn *tx, Subject *s, Text by, WallTime submitted) MUST_CHECK;
-/* May notify the manager of a reopening by staff, with the phrase, or (NULL) with what the event says. */
-int reopening_report(Txn *tx, Subject *s, const char *phrase, CaseEvent *event) MUST_CHECK;
 
 /* If the rule's policy is stricter than the case's, the event and the subject change to it. */
 void policy_tighten(Subject *s, const Rule *rule, CaseEvent *event);

@@ -15,5 +15,5 @@
 const char *outcome_check_reason(const EventRow *newest, int count, int index);
 
 /* Lists the stored event in the daily summary of the owner's manager if it needs a review, and notifies them at once
- * of a loss. Does nothing unless quiet.daily_summary is on. */
+ * of a loss. If quiet.daily_summary is off, the manager gets one message for the event instead. */
 int outcome_check_notify(Txn *tx, const Subject *s, const CaseEvent *event, const Case *next) MUST_CHECK;

@@ -19,8 +19,7 @@ typedef struct Subject {
         WallTime when;      /* for %when% in it */
         Text answered_by, answer; /* the event answers a request for help: in a MESSAGE_NOTE, these replace the note */
         RecipientKind asker_role; /* but only for this recipient */
-        const char *doubt;        /* a phrase that replaces the note in a MESSAGE_OUTCOME_QUESTIONED */
-        Text doubted;             /* its %who% */
+        const char *doubt;        /* a phrase that replaces the note in a MESSAGE_OUTCOME_CHECK */
         Text thread;    /* the receipt of the first message that its reader got of the case, for news that stand below it */
         const EventRow *last_act; /* of a person, if it can be taken back and somebody has to know it */
         const Linked *linked;     /* see subject_link() */

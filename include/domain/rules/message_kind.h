@@ -118,7 +118,7 @@ typedef struct MessageKind {
           KIND_ASKS_FOR_RESULT | KIND_OF_FOLLOW_UP | KIND_FOR_TEAMS) \
         X(UNRESOLVED, "unresolved", "missed resolution deadline", NULL, LIST_OF_UPDATES, \
           KIND_ASKS_FOR_RESULT | KIND_ASKS_ANY_RECIPIENT | KIND_OF_FOLLOW_UP | KIND_FOR_TEAMS) \
-        X(OUTCOME_QUESTIONED, "outcome-questioned", "outcome to check", NULL, LIST_KIND_MAX, \
+        X(OUTCOME_QUESTIONED, "outcome-questioned", "customer's no, for the manager", NULL, LIST_KIND_MAX, \
           KIND_IS_NEWS | KIND_ASKS_ANY_RECIPIENT | KIND_SHOWS_NOTE | KIND_OUTLASTS_CONTACT) \
         X(NOTE, "note", "note or customer's message", "case.updated", LIST_KIND_MAX, \
           KIND_IS_NEWS | KIND_SHOWS_NOTE | KIND_OUTLASTS_CONTACT) \
@@ -146,7 +146,7 @@ typedef struct MessageKind {
           KIND_NO_CASE | KIND_OF_RESPONSE | KIND_IS_RELISTED | KIND_IS_PRIVATE) \
         X(LOST, "lost", "notice of a lost customer", "case.closed", LIST_KIND_MAX, \
           KIND_IS_NEWS | KIND_ASKS_ANY_RECIPIENT | KIND_SHOWS_NOTE | KIND_OUTLASTS_CONTACT) \
-        X(OUTCOME_CHECK, "outcome-check", "outcome to check, in the daily summary", "case.updated", LIST_OF_SUMMARY, \
+        X(OUTCOME_CHECK, "outcome-check", "outcome to check", "case.updated", LIST_OF_SUMMARY, \
           KIND_IS_NEWS | KIND_ASKS_ANY_RECIPIENT | KIND_SHOWS_NOTE | KIND_OUTLASTS_CONTACT) \
         X(ALERT_FAILED, "alert-failed", "notice that the owner's alert was not delivered", "case.escalated", LIST_OF_UPDATES, \
           KIND_ASKS_ANY_RECIPIENT | KIND_FOR_TEAMS) \

@@ -246,12 +246,7 @@ def test_closing_is_honest_and_can_be_amended_by_owner_and_manager(env: Env, has
     assert not dan.controls("outcome") and Page(dan.url, [("result", "amend"), ("outcome", "lost")]).status == 409
     decline = next(control.value for control in dan.controls("result") if control.value.startswith("decline-"))
     dan.submit(("result", decline), (decline.replace("-", "-note-"), "Out of warranty"))
-    if has_summary:
-        assert "declined a commitment" in company.page("joe").follow("Team").text
-    else:
-        page = company.page("ana").follow("Maria")
-        assert "Please confirm or correct the outcome." in page.text and open_form(page) == ["amend"]
-        assert "Please confirm" not in page.submit(result="amend").text
+    assert "declined a commitment" in company.page("joe").follow("Team").text
     page = Page(f"{company.url}/c/{token('joe', 1)}").submit(result="amend", outcome="lost", cause="delivery")
     assert "Joe Marsh updated the outcome: lost. Cause: delivery." in page.text
     page.submit(result="amend", cause="")

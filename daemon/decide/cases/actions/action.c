@@ -442,8 +442,6 @@ static int act_decide(Txn *tx, Subject *s, CaseEvent event, Act *act)
         if (r >= 0 && !act->reason)
                 r = appointment_change_warn(tx, s, act, &event);
         if (r >= 0 && !act->reason)
-                r = outcome_doubt_report(tx, s, act, &event);
-        if (r >= 0 && !act->reason)
                 r = win_announce(tx, s, &event);
         if (r >= 0 && !act->reason)
                 r = help_answer(tx, s, act, &event);

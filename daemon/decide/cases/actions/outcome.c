@@ -68,7 +68,7 @@ void outcome_delay_report(Txn *tx, Subject *s, CaseEvent *event)
                 sets_outcome ? outcome_claims_resolution(event->outcome) : sets_time && case_claims_resolution(c);
         if (!is_claim || !s->policy->has_resolution || c->mode != MODE_LIVE)
                 return;
-        if (c->customer_view == CUSTOMER_CONFIRMS || s->doubt)
+        if (c->customer_view == CUSTOMER_CONFIRMS)
                 return;
         const Resolution *attempt = resolution_last(c->resolutions);
         const FollowUp *last = follow_up_last(c->follow_ups, FOLLOW_UP_COMMITMENT);
@@ -78,9 +78,7 @@ void outcome_delay_report(Txn *tx, Subject *s, CaseEvent *event)
                 return;
         s->doubt = PHRASE("The case was closed as resolved, but a commitment to the customer is still due %when%.");
         s->when = due_at;
-        event_notify_above(event, &s->scene,
-                           tx->config->quiet.has_daily_summary ? MESSAGE_OUTCOME_CHECK : MESSAGE_OUTCOME_QUESTIONED,
-                           tx->arena);
+        event_notify_above(event, &s->scene, MESSAGE_OUTCOME_CHECK, tx->arena);
 }
 
 int outcome_check(Txn *tx, Subject *s, Act *act, CaseEvent *event)

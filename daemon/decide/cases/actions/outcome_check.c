@@ -260,8 +260,6 @@ int outcome_check_notify(Txn *tx, const Subject *s, const CaseEvent *event, cons
                 return 0;
         if (event->kind == EVENT_UNDO)
                 return undo_withdraw_notices(tx, s, event, next);
-        if (!tx->config->quiet.has_daily_summary)
-                return 0;
         EventRow *newest = NULL;
         const bool is_verdict = event_confirms_or_rejects(event) && case_claims_resolution(&s->c);
         const bool may_reverse_loss = event_closes_as_recovered(event) && next->epoch > 1;
@@ -281,6 +279,10 @@ int outcome_check_notify(Txn *tx, const Subject *s, const CaseEvent *event, cons
         for (int i = count - 1; i > 0 && event->leaves_unmarked; i--)
                 shown.note = newest[i].event.wants_answer ? newest[i].event.note : shown.note;
         event = &shown;
-        r = case_is_lost(next) && !case_is_lost(&s->c) ? managers_notify(tx, s, event, next, MESSAGE_LOST, reason) : 0;
-        return r < 0 ? r : managers_notify(tx, s, event, next, MESSAGE_OUTCOME_CHECK, reason);
+        if (case_is_lost(next) && !case_is_lost(&s->c)) {
+                r = managers_notify(tx, s, event, next, MESSAGE_LOST, reason);
+                if (r < 0 || !tx->config->quiet.has_daily_summary) /* A second message would only repeat this one. */
+                        return r;
+        }
+        return managers_notify(tx, s, event, next, MESSAGE_OUTCOME_CHECK, reason);
 }

@@ -227,7 +227,6 @@ int resolve_decline(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         if (!f)
                 return 0;
         follow_up_end(f, tx->arena, event);
-        outcome_question(tx, s, event);
         if (s->c.informs_customer)
                 act->customer_warning = DECLINE_WARNING;
         subject_say(s, PHRASE("%who% declined this commitment: %what%"), act->by, with_reason(tx, f, act));

@@ -460,8 +460,7 @@ int resolve_reopen(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         if (s->c.state == CASE_OPEN)
                 return 0; /* the table knows what to say */
         subject_say(s, PHRASE("Reopened by %who%: %what%"), act->by, text_trim(act->note));
-        const int r = reopening_resolve(tx, s, wall_is_set(s->c.contacted_at) ? tx->now : s->c.submitted_at, event);
-        return r < 0 ? r : reopening_report(tx, s, NULL, event);
+        return reopening_resolve(tx, s, wall_is_set(s->c.contacted_at) ? tx->now : s->c.submitted_at, event);
 }
 
 int reopening_resolve(Txn *tx, Subject *s, WallTime asked_at, CaseEvent *event)

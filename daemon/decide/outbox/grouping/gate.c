@@ -44,7 +44,11 @@ static bool is_gated(const Txn *tx, const Case *c, const Delivery *row, ListKind
 
 ListKind outbox_list_kind(const Txn *tx, const Subject *s, const Case *c, const Delivery *row)
 {
-        const Person *reader = tx->config->quiet.has_daily_summary ? txn_recipient(tx, row) : NULL;
+        if (!tx->config->quiet.has_daily_summary) {
+                const ListKind kind = list_kind(row, s->policy);
+                return kind == LIST_OF_SUMMARY ? LIST_OF_UPDATES : kind;
+        }
+        const Person *reader = txn_recipient(tx, row);
         /* A webhook's receiver may keep a ticket open until it learns that the escalation is over. */
         const Channel *first = reader && daily_summary_section(row) == SUMMARY_SETTLED ? outbox_first_channel(tx, row) : NULL;
         return daily_summary_list_kind(row, first && first->driver->is_system ? NULL : reader, c, s->policy);
