@@ -257,7 +257,7 @@ static bool file_play(Venue venue, const char *file)
                 printf("%s: could not be read: %s\n", file, strerror(-r));
         if (r >= 0 && is_dumping)
                 story = dumping_begin(file, story, arena);
-        bool passed = r >= 0 && story_play(&venue, file, story, &words, NULL);
+        bool passed = r >= 0 && story_play(&venue, file, story, &words);
         printf(TEXT_F, TEXT_ARG(buffer_text(&words)));
         (void)!system(arena_textf(arena, "rm -rf '%s'", folder).data);
         forecast_forget();

@@ -7,7 +7,7 @@ MAIN = {"test_init", "test_forms", "test_case_choices",
         "test_assess:test_figures_agree_with_python_however_a_spreadsheet_saves_the_file",
         "test_inputs:test_records_are_read_like_their_clean_twins",
         "test_api", "test_bodies", "test_chat_buttons", "test_check", "test_confirm", "test_journey", "test_mapping",
-        "test_imports", "test_output", "test_times", "test_page", "test_people", "test_reload", "test_reports", "test_upgrade", "test_old_scenarios", "test_wins",
+        "test_imports", "test_output", "test_times", "test_page", "test_people", "test_reload", "test_reports", "test_upgrade", "test_wins",
         "test_customer_messages", "test_customer_mail", "test_report_links", "test_accounts", "test_new_case", "test_login", "test_roles", "test_work_queue", "test_responses", "test_team", "test_audit:test_withheld_records_are_found_exactly_on_sqlite",
         "test_team_channel:test_one_slack_channel_serves_the_whole_company", "test_team_channel:test_forged_forms_change_nothing",
         "test_improvement_journey", "test_improvements:test_the_effect_is_measured_on_imported_history",
@@ -41,7 +41,6 @@ REPEATS = {*(f"test_interfaces:test_recorded_requests_have_the_same_results[{rel
 
 # make check-full, although their file is in MAIN.
 FULL = {"test_imports:test_a_holiday_calendar_that_runs_out_is_reported", "test_imports:test_a_month_of_nightly_exports",
-        "test_old_scenarios:test_every_scenario_that_a_release_passed_still_passes",
         "test_journey:test_a_rep_empties_her_queue_using_only_next",
         "test_alerts:test_a_long_summary_has_each_heading_once_whole_rows_and_one_count",
         "test_alerts:test_long_comments_and_many_fields_fit_every_receiver", "test_api:test_the_reference_lists_exactly_what_the_api_accepts",

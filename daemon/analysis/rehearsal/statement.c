@@ -7,7 +7,7 @@
 #include "jobs/commands.h"
 #include "outbox/commands.h"
 #include "query/work_queue.h"
-#include "rehearsal/outdated.h"
+#include "rehearsal/world.h"
 #include "store/cases.h"
 #include "store/drills.h"
 #include "store/events.h"
@@ -24,11 +24,8 @@ static void do_config(World *w, StoryLine *line)
         w->config_name = arena_text(w->arena, line->stars[0]);
 }
 
-static void do_release(World *w, StoryLine *line)
+static void do_nothing(World *w UNUSED, StoryLine *line UNUSED)
 {
-        w->release = arena_text(w->arena, line->stars[0]).data;
-        if (line->stars[0].len == 0 || strspn(w->release, "0123456789.") != line->stars[0].len)
-                misspelt(w, "expected a version, such as release 0.4.0");
 }
 
 static WallTime time_to_come(World *w, WallTime t)
@@ -569,7 +566,6 @@ static bool act_try(World *w, StoryLine *line)
         world_turn(w);
         w->reason = act.reason ? arena_text(w->arena, text_from(act.reason)).data : NULL;
         w->is_repeated = act.is_repeated;
-        w->acted_on = act.case_number;
         w->warning = act_warnings(&act, NULL, w->arena).data;
         w->refusal_is_open = act.reason != NULL;
         if (act.is_done == (act.reason != NULL))
@@ -643,8 +639,7 @@ static void do_back(World *w, StoryLine *line)
 static void words_expect(World *w, Text said, Text wanted)
 {
         if (!said.data || !memmem(said.data, said.len, wanted.data, wanted.len))
-                mismatch(w, outdated_quote(w, wanted, said), arena_textf(w->arena, ", got \"" TEXT_F "\"", TEXT_ARG(said)),
-                         "expected \"" TEXT_F "\"", TEXT_ARG(wanted));
+                fail(w, "expected \"" TEXT_F "\", got \"" TEXT_F "\"", TEXT_ARG(wanted), TEXT_ARG(said));
 }
 
 static void do_plan(World *w, StoryLine *line)
@@ -730,7 +725,7 @@ Text told_text(World *w, const Told *t)
                            TEXT_ARG(time_text(w, w->zone, t->at)));
 }
 
-bool message_is_optional(Message message)
+static bool message_is_optional(Message message)
 {
         return message == MESSAGE_NOTE || message == MESSAGE_HANDED_OVER || message == MESSAGE_OUTCOME_QUESTIONED ||
                message == MESSAGE_UNANSWERED;
@@ -789,12 +784,12 @@ static Wanted wanted_read(World *w, const StoryLine *line)
         return wanted;
 }
 
-bool told_goes_to(const Told *t, Text name)
+static bool told_goes_to(const Told *t, Text name)
 {
         return text_equal(t->recipient, name) || text_is(name, recipient_kind_text(t->why));
 }
 
-bool told_is(World *w, const Told *t, const Wanted *wanted)
+static bool told_is(World *w, const Told *t, const Wanted *wanted)
 {
         return !t->is_expected && told_goes_to(t, wanted->recipient) &&
                text_is(wanted->message, message_text(t->message)) &&
@@ -811,8 +806,6 @@ static bool told_take(World *w, const StoryLine *line)
         for (size_t i = 0; i < w->told_count; i++)
                 if (told_is(w, &w->told[i], &wanted)) {
                         w->words = w->told[i].words;
-                        w->last_expected = i;
-                        w->substitution = NULL;
                         return w->told[i].is_expected = true;
                 }
         return false;
@@ -820,12 +813,9 @@ static bool told_take(World *w, const StoryLine *line)
 
 static void do_expect_gets(World *w, StoryLine *line)
 {
-        if (told_take(w, line))
-                return;
-        const Wanted wanted = wanted_read(w, line);
-        const Text got = arena_join(w->arena, TEXT(", got "), told_left(w));
-        mismatch(w, outdated_missing(w, &wanted), got, "expected " TEXT_F,
-                 TEXT_ARG(words_join(w, line->words + 1, line->count - 1)));
+        if (!told_take(w, line))
+                fail(w, "expected " TEXT_F ", got " TEXT_F, TEXT_ARG(words_join(w, line->words + 1, line->count - 1)),
+                     TEXT_ARG(told_left(w)));
 }
 
 /* What a crash in between may prevent. */
@@ -842,26 +832,6 @@ static Text words_quoted(World *w)
         return buffer_text(&b);
 }
 
-static Text without(Text text, Text part, Text instead, Arena *arena)
-{
-        for (const char *at; (at = memmem(text.data, text.len, part.data, part.len));) {
-                const Text before = { text.data, (size_t)(at - text.data) };
-                text = arena_join(arena, before, instead, text_from_offset(text, before.len + part.len));
-        }
-        return text;
-}
-
-/* Earlier releases wrote only the ID where a label stands now, and scenarios quote that. */
-static Text labels_remove(const Roster *roster, Text text, Arena *arena)
-{
-        for (size_t i = 0; i < roster->person_count; i++) {
-                const Person *p = &roster->persons[i];
-                text = without(text, arena_join(arena, p->name, TEXT(" ("), p->id, TEXT(")")), p->id, arena);
-                text = without(text, arena_join(arena, TEXT("\" ("), p->name, TEXT(")")), TEXT("\""), arena);
-        }
-        return text;
-}
-
 /* Of the message that was expected last. */
 static void do_expect_says(World *w, StoryLine *line)
 {
@@ -869,15 +839,10 @@ static void do_expect_says(World *w, StoryLine *line)
         bool is_wanted = line->count == 4;
         if (!w->words.data)
                 misspelt(w, "\"it\" refers to the last expected message, but none has been expected yet");
-        if (!memmem(w->words.data, w->words.len, wanted.data, wanted.len) != is_wanted)
-                return;
-        const Text bare = labels_remove(&w->stage.config->roster, w->words, w->arena);
-        if (!memmem(bare.data, bare.len, wanted.data, wanted.len) != is_wanted)
-                return;
-        const BehaviourChange *change = w->outdated ? outdated_content(w) ?: outdated_layout(w, wanted, is_wanted) : NULL;
-        mismatch(w, change || !is_wanted ? change : outdated_quote(w, wanted, w->words),
-                 arena_join(w->arena, TEXT(", but it says:"), words_quoted(w)), "expected it %sto say \"" TEXT_F "\"",
-                 is_wanted ? "" : "not ", TEXT_ARG(wanted));
+        const bool is_said = memmem(w->words.data, w->words.len, wanted.data, wanted.len) != NULL;
+        if (is_said != is_wanted)
+                fail(w, "expected it %sto say \"" TEXT_F "\", but it says:" TEXT_F, is_wanted ? "" : "not ",
+                     TEXT_ARG(wanted), TEXT_ARG(words_quoted(w)));
 }
 
 static void do_show(World *w, StoryLine *line UNUSED)
@@ -888,12 +853,6 @@ static void do_show(World *w, StoryLine *line UNUSED)
 
 static void do_expect_nothing(World *w, StoryLine *line UNUSED)
 {
-        for (Told *t = w->told; t < w->told + w->told_count; t++) {
-                const BehaviourChange *change = t->is_expected || may_be_extra(w, t) ? NULL : outdated_extra(w, t);
-                if (change)
-                        mismatch(w, change, TEXT(""), "did not expect " TEXT_F, TEXT_ARG(told_text(w, t)));
-                t->is_expected |= change != NULL;
-        }
         Text left = told_left(w);
         if (!text_is(left, "nothing"))
                 fail(w, "expected nothing else, got " TEXT_F, TEXT_ARG(left));
@@ -951,9 +910,8 @@ static void case_expect(World *w, Text number, Text field, Text wanted)
         Case c = case_read(w, number);
         Text is = case_field(w, &c, field);
         if (!text_equal(is, wanted))
-                mismatch(w, outdated_field(w, c.number, field), TEXT(""),
-                         "expected " TEXT_F " of case " TEXT_F " to be " TEXT_F ", got " TEXT_F, TEXT_ARG(field),
-                         TEXT_ARG(number), TEXT_ARG(wanted), TEXT_ARG(is));
+                fail(w, "expected " TEXT_F " of case " TEXT_F " to be " TEXT_F ", got " TEXT_F, TEXT_ARG(field),
+                     TEXT_ARG(number), TEXT_ARG(wanted), TEXT_ARG(is));
 }
 
 static void do_expect_state(World *w, StoryLine *line)
@@ -983,9 +941,8 @@ static void do_expect_queue(World *w, StoryLine *line)
         }
         const Text is = queue->count > 0 ? buffer_text(&b) : TEXT("empty");
         if (!text_equal(is, line->stars[1]))
-                mismatch(w, outdated_queue(w, line->stars[1], is), TEXT(""),
-                         "expected the queue to be \"" TEXT_F "\", got \"" TEXT_F "\"", TEXT_ARG(line->stars[1]),
-                         TEXT_ARG(is));
+                fail(w, "expected the queue to be \"" TEXT_F "\", got \"" TEXT_F "\"", TEXT_ARG(line->stars[1]),
+                     TEXT_ARG(is));
 }
 
 static void do_expect_cases(World *w, StoryLine *line)
@@ -1026,22 +983,20 @@ static void do_expect_refused(World *w, StoryLine *line)
 {
         const Text wanted = line->stars[0];
         if (!w->reason || !memmem(w->reason, strlen(w->reason), wanted.data, wanted.len))
-                mismatch(w, w->reason ? outdated_quote(w, wanted, text_from(w->reason)) : outdated_refusal(w, wanted),
-                         TEXT(""), "expected to be refused with \"" TEXT_F "\", got \"%s\"", TEXT_ARG(wanted),
-                         w->reason ? w->reason : "it was done");
+                fail(w, "expected to be refused with \"" TEXT_F "\", got \"%s\"", TEXT_ARG(wanted),
+                     w->reason ? w->reason : "it was done");
 }
 
 static void do_expect_repeated(World *w, StoryLine *line UNUSED)
 {
         if (!w->is_repeated)
-                mismatch(w, w->divergence, TEXT(""), "expected the action to be a duplicate");
+                fail(w, "expected the action to be a duplicate");
 }
 
 static void do_expect_warning(World *w, StoryLine *line)
 {
         if (!w->warning || !strstr(w->warning, arena_text(w->arena, line->stars[0]).data))
-                mismatch(w, outdated_quote(w, line->stars[0], w->warning ? text_from(w->warning) : TEXT_NONE), TEXT(""),
-                         "expected the warning \"" TEXT_F "\", got \"%s\"", TEXT_ARG(line->stars[0]), w->warning ?: "");
+                fail(w, "expected the warning \"" TEXT_F "\", got \"%s\"", TEXT_ARG(line->stars[0]), w->warning ?: "");
 }
 
 static void do_expect_tries(World *w, StoryLine *line)
@@ -1056,7 +1011,7 @@ static void do_expect_tries(World *w, StoryLine *line)
 
 static const StoryStatement statements[] = {
         { "config *", do_config },
-        { "release *", do_release },
+        { "release *", do_nothing },
         { "at ...", do_at },
         { "after ...", do_after },
         { "anything may happen", do_anything },
@@ -1115,8 +1070,7 @@ static const StoryStatement statements[] = {
 static void refusal_check(World *w, StoryLine *line)
 {
         if (w->refusal_is_open && !w->anything_goes && !(line && line_matches(line, "expect refused *")))
-                mismatch(w, outdated_field(w, w->acted_on, TEXT("unanswered")), TEXT(""),
-                         "the preceding action was refused: %s", w->reason);
+                fail(w, "the preceding action was refused: %s", w->reason);
         w->refusal_is_open = false;
 }
 
@@ -1168,25 +1122,16 @@ static void lines_play(World *w, Text story)
                 do_expect_nothing(w, NULL);
 }
 
-bool story_play(const Venue *venue, const char *file, Text story, Buffer *words, Buffer *outdated)
+bool story_play(const Venue *venue, const char *file, Text story, Buffer *words)
 {
         static World world; /* not on the stack: it is used after longjmp() */
-        world = (World){ .venue = venue, .said = words, .file = file, .outdated = outdated };
+        world = (World){ .venue = venue, .said = words, .file = file };
         world.arena = arena_new(1 << 16);
         world.zones = zone_cache_new(world.arena, NULL);
-        const size_t start = words->len;
-        volatile bool passed = false, has_failed = false;
+        volatile bool passed = false;
         if (setjmp(world.failed) == 0) {
                 lines_play(&world, story);
                 passed = true;
-        } else if (!has_failed) {
-                has_failed = true; /* reading the cases can fail too */
-                const BehaviourChange *change = outdated_numbering(&world);
-                if (change) {
-                        words->len = start;
-                        mismatch(&world, change, TEXT(""), "the rest of the scenario was not checked");
-                        passed = true;
-                }
         }
         if (!passed && venue->failed)
                 venue->failed(&world);

@@ -109,20 +109,12 @@ typedef struct StoryResult {
         Text file;
         bool has_passed;
         Text words;
-        Text outdated; /* a line for each such check */
-        Text checksum; /* of its text and our version */
-        bool is_strict; /* it names this release, so no change excuses a failure */
 } StoryResult;
-
-static Text checksum_of(Text a, Text b, Arena *arena)
-{
-        return arena_textf(arena, "/%016llx", (unsigned long long)text_hash(arena_join(arena, a, b)));
-}
 
 static StoryResult file_play(const char *path, Text file, Arena *arena)
 {
         StoryResult result = { file };
-        Buffer words = buffer_in(arena), outdated = buffer_in(arena);
+        Buffer words = buffer_in(arena);
         CLEANUP(report_freep) Report *report = report_new();
         const Venue venue = {
                 .config = config_make, .place = path, .is_company = true, .shows = true, .failed = failure_explain
@@ -135,16 +127,10 @@ static StoryResult file_play(const char *path, Text file, Arena *arena)
                 report_error(report, file, 0, "could not be read: %s",
                              file_error_text(report->arena, r, STORY_BYTES_MAX));
         else if (file_is_text(file, &story, report))
-                result.checksum = checksum_of(TEXT(CLOSEDLOOP_VERSION), story, arena);
-        if (result.checksum.data) {
-                const Text line = TEXT("release " CLOSEDLOOP_VERSION);
-                result.has_passed = story_play(&venue, file.data, story, &words, &outdated);
-                result.is_strict = memmem(story.data, story.len, line.data, line.len) != NULL;
-        } else {
+                result.has_passed = story_play(&venue, file.data, story, &words);
+        if (!result.has_passed && words.len == 0) /* It could not be played. */
                 report_write(report, &words);
-        }
         result.words = buffer_text(&words);
-        result.outdated = buffer_text(&outdated);
         return result;
 }
 
@@ -160,18 +146,8 @@ static Text refusal_end(Buffer *refusal, size_t failed, size_t all)
 static void result_add(StoryResults *all, JsonWriter *json, Buffer *refusal, StoryResult result)
 {
         const Text words = text_trim(text_cut(result.words, WORDS_BYTES_MAX));
-        json_open(json, '{');
-        json_members(json, J_TEXT("file", result.file), J_BOOL("passed", result.has_passed), J_TEXT("words", words),
-                     J_TEXT("checksum", result.checksum));
-        if (result.has_passed && !result.is_strict && result.outdated.len == 0)
-                json_field_text(json, "passes_strictly_with", TEXT("release " CLOSEDLOOP_VERSION));
-        json_field_open(json, "outdated", '[');
-        for (Text rest = result.outdated, line; rest.len > 0 && text_split(&rest, '\n', &line);)
-                json_put_text(json, line);
-        json_close(json, ']');
-        json_close(json, '}');
+        json_object(json, J_TEXT("file", result.file), J_BOOL("passed", result.has_passed), J_TEXT("words", words));
         all->passed += result.has_passed;
-        all->outdated += result.has_passed && result.outdated.len > 0;
         all->failed += !result.has_passed;
         if (!result.has_passed && all->failed <= REFUSAL_STORIES)
                 buffer_putf(refusal, TEXT_F "\n", TEXT_ARG(words));
@@ -214,21 +190,6 @@ static bool is_listed(Text lines, Text name)
         return false;
 }
 
-/* Of a scenario that passes. Returns the first outdated check that held with the running configuration; absent: none. */
-static Text outdated_compare(const JsonValue *story, Text tolerated, Buffer *results, Arena *arena)
-{
-        const Text checksum = json_text(json_get(story, TEXT("checksum")));
-        const bool is_known = is_listed(tolerated, checksum);
-        buffer_putf(results, TEXT_F "\n", TEXT_ARG(checksum));
-        for (JsonWalk check = json_walk(json_get(story, TEXT("outdated"))); json_next(&check);) {
-                const Text key = checksum_of(checksum, json_text(check.value), arena);
-                if (is_known && !is_listed(tolerated, key))
-                        return json_text(check.value);
-                buffer_putf(results, TEXT_F "\n", TEXT_ARG(key));
-        }
-        return TEXT_NONE;
-}
-
 StoryVerdict stories_judge(const StoryResults *results, Text tolerated, Arena *arena)
 {
         Buffer refusal = buffer_in(arena), warning = buffer_in(arena), failing = buffer_in(arena);
@@ -238,19 +199,8 @@ StoryVerdict stories_judge(const StoryResults *results, Text tolerated, Arena *a
                 return (StoryVerdict){ .refusal = results->refusal };
         for (JsonWalk story = json_walk(json_get(root, TEXT("stories"))); json_next(&story); all++) {
                 const Text file = json_text(json_get(story.value, TEXT("file")));
-                if (json_is_true(json_get(story.value, TEXT("passed")))) {
-                        JsonWalk outdated = json_walk(json_get(story.value, TEXT("outdated")));
-                        const Text check = outdated_compare(story.value, tolerated, &failing, arena);
-                        if (check.data && ++broken <= REFUSAL_STORIES)
-                                buffer_putf(&refusal, TEXT_F "\n    With the running configuration, this line gives no such warning.\n",
-                                            TEXT_ARG(check));
-                        else if (!check.data && json_next(&outdated))
-                                buffer_putf(&warning,
-                                            "warning: " TEXT_F " expects the behaviour of an earlier release; "
-                                            "closedloopctl test shows where\n",
-                                            TEXT_ARG(file));
+                if (json_is_true(json_get(story.value, TEXT("passed"))))
                         continue;
-                }
                 buffer_putf(&failing, TEXT_F "\n", TEXT_ARG(file));
                 if (is_listed(tolerated, file))
                         buffer_putf(&warning,

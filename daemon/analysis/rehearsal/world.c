@@ -5,7 +5,6 @@
 
 #include "case/delivery_key.h"
 #include "message/layout.h"
-#include "rehearsal/outdated.h"
 #include "store/case_scan.h"
 #include "store/dead_letters.h"
 #include "store/id.h"
@@ -81,26 +80,6 @@ static Text cases_text(World *w, const AboutList *list)
         return buffer_text(&b);
 }
 
-static ToldEntry *entries_make(World *w, const Delivery *d, size_t count)
-{
-        ToldEntry *entries = arena_array(w->arena, ToldEntry, count);
-        bool is_new_summary = false;
-        for (size_t i = 0; i < count; i++) {
-                const Delivery *e = d->about->list ? d->about->list->shown[i] : d;
-                entries[i] = (ToldEntry){ e->case_number, e->sequence, e->message, e->why,
-                                          delivery_is_of_cover(e) || delivery_is_receipt(e) };
-                entries[i].is_moved_review = e->message == MESSAGE_REVIEW && (e->epoch > 0 || e->about->linked);
-                entries[i].is_redacted = e->about->is_restricted || d->about->channel->is_team;
-                entries[i].is_to_former_owner = delivery_is_to_former_owner(e);
-                entries[i].is_overtaken = e->about->c && (e->about->c->state != CASE_OPEN || e->about->c->epoch != e->epoch);
-                is_new_summary |= d->about->list && (delivery_is_computed_line(e) || d->about->list->summary.has_merged_work || e->merged_notes.data ||
-                        (e->about->c && daily_summary_section(e) == SUMMARY_SETTLED && daily_summary_is_correction(e->about->c, e->due_at)));
-        }
-        for (size_t i = 0; i < count; i++)
-                entries[i].is_in_new_summary = is_new_summary;
-        return entries;
-}
-
 /* S4: what is known to be accepted is not sent again. */
 static void told_add(World *w, const Delivery *d)
 {
@@ -112,7 +91,6 @@ static void told_add(World *w, const Delivery *d)
                 fail(w, "S4: " TEXT_F " has been sent %s twice on " TEXT_F, TEXT_ARG(d->recipient),
                      message_text(d->message), TEXT_ARG(d->channel));
         Wording wording = delivery_wording(d, w->stage.now, w->arena);
-        const size_t entry_count = d->about->list ? d->about->list->shown_count : 1;
         w->told = arena_grow(w->arena, w->told, w->told_count, &w->told_capacity, sizeof(Told));
         w->told[w->told_count++] = (Told){ .at = w->stage.now,
                                            .recipient = arena_text(w->arena, d->recipient),
@@ -123,13 +101,9 @@ static void told_add(World *w, const Delivery *d)
                                            .count = d->about->count,
                                            .cases = cases_text(w, d->about->list),
                                            .words = arena_join(w->arena, wording.title, TEXT("\n"), layout_expand(w->arena, wording.body, outside_lines)),
-                                           .short_words = outdated_short_words(w, d),
-                                           .flat_words = outdated_flat_words(w, d),
                                            /* a story about a policy need not know on which day it is played */
                                            .is_expected = d->about->digest && !d->about->digest->head.data,
                                            .instance = w->stage.instance,
-                                           .entries = entries_make(w, d, entry_count),
-                                           .entry_count = entry_count,
                                            .key = key };
 }
 

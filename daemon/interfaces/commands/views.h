@@ -564,10 +564,8 @@ static const char STORY[] =
         "{/}{/}{/}{?counterpart}{;}\n{=No similar case was found within %days% days.}\n{/}{/}";
 
 static const char TEST[] =
-        "{*data}{*stories}{?passed}ok    {;}FAILS {/}{file}"
-        "{?passes_strictly_with} (write \"{passes_strictly_with}\" in it to check it strictly against this release){/}\n"
-        "{?words}{words}\n{/}"
-        "{*outdated}warning: {.}\n{/}{/}"
+        "{*data}{*stories}{?passed}ok    {;}FAILS {/}{file}\n"
+        "{?words}{words}\n{/}{/}"
         "{?stories}{passed} passed, {failed} failed{;}there are no scenario tests in stories.d{/}\n{/}";
 
 #define EFFECT_LINE(title, key) \

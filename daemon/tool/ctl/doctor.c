@@ -191,9 +191,6 @@ static void stories_look(Doctor *d)
                 find(d, LEVEL_WARNING, "stories",
                      "Reloads are rejected unless these tests were already failing when the daemon started.", TEXT_F,
                      TEXT_ARG(text_trim(stories.refusal)));
-        else if (stories.outdated > 0)
-                find(d, LEVEL_WARNING, "stories", "closedloopctl test shows the lines to update.",
-                     "%zu passed, %zu of them with outdated expectations", stories.passed, stories.outdated);
         else if (stories.passed > 0)
                 find(d, LEVEL_OK, "stories", NULL, "%zu passed", stories.passed);
 }

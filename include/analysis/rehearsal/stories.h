@@ -8,9 +8,8 @@
 
 typedef struct StoryResults {
         size_t passed, failed;
-        size_t outdated; /* of those that passed: see outdated.h */
         Text refusal; /* why the first of them fail, and what to do; absent: none does */
-        Text json;    /* all of that, and "stories": [{ "file", "passed", "words", "outdated", "checksum" }] */
+        Text json;    /* all of that, and "stories": [{ "file", "passed", "words" }] */
 } StoryResults;
 
 /* path: of the configuration's main file. */
@@ -18,14 +17,13 @@ bool stories_exist(const char *path);
 StoryResults stories_play(const char *path, Arena *arena);
 
 /* In the folder of engine/in_force.h, the results with the running configuration: a line with the name of each scenario that
- * has failed ever since the daemon started, with the checksum of each that passes, and with that of each outdated check. */
+ * has failed ever since the daemon started. */
 #define STORIES_TOLERATED "failing-scenarios.txt"
 
-/* What results mean for a reload. Its changes cannot have broken a scenario that failed before. They have broken a check that
- * held before, even if it looks outdated. */
+/* What results mean for a reload. Its changes cannot have broken a scenario that failed before. */
 typedef struct StoryVerdict {
         Text refusal; /* absent: at most tolerated ones fail */
-        Text warning; /* about those, and outdated ones; may be empty */
+        Text warning; /* about those; may be empty */
         Text failing; /* these results, in the form of `tolerated` */
 } StoryVerdict;
 StoryVerdict stories_judge(const StoryResults *results, Text tolerated, Arena *arena);

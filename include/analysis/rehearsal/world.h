@@ -14,23 +14,6 @@ enum {
         WORDS_MAX = 48
 };
 
-typedef struct BehaviourChange BehaviourChange; /* see outdated.h */
-
-/* What a message is about; a list has several. */
-typedef struct ToldEntry {
-        int64_t case_number;
-        int32_t sequence; /* of the event that decided it */
-        Message message;
-        RecipientKind why;
-        bool is_cover;    /* it goes to a delegate, and no event decided it */
-        bool is_expected; /* by itself, as before it came in a list */
-        bool is_moved_review; /* it was forwarded, or its customer has a case */
-        bool is_in_new_summary; /* whose lines are not just its queued entries */
-        bool is_redacted;       /* for a team channel or a reader without access */
-        bool is_to_former_owner;
-        bool is_overtaken; /* its case is no longer open, or has been reassigned or reopened since */
-} ToldEntry;
-
 /* A message that was accepted by its receiver. */
 typedef struct Told {
         WallTime at;
@@ -42,12 +25,8 @@ typedef struct Told {
         Text cases;    /* that a list shows, in its order: "4 2 3" */
         Text key;
         Text words; /* title and body */
-        Text short_words; /* see outdated_short_words() */
-        Text flat_words;  /* see outdated_flat_words() */
         size_t instance; /* that has sent it */
         bool is_expected;
-        ToldEntry *entries;
-        size_t entry_count;
 } Told;
 
 /* RECIPIENT, MESSAGE, [of case N] [with COUNT] [on CHANNEL] [at TIME] */
@@ -137,13 +116,6 @@ typedef struct World {
         bool is_repeated, refusal_is_open;
         bool anything_goes; /* only the promises are checked */
         BatchCounts figures;
-
-        Buffer *outdated;     /* gets a line for each outdated check; NULL: they fail */
-        const char *release;  /* for which the scenario was written; NULL: it does not say */
-        size_t last_expected; /* index in told */
-        int64_t acted_on;     /* the case of the last action */
-        const BehaviourChange *substitution; /* by which the message that was expected last did not come as such */
-        const BehaviourChange *divergence;   /* since which the scenario takes another course */
 } World;
 
 /* One line of a story. */
@@ -222,11 +194,8 @@ void value_write(JsonWriter *json, Text value, bool is_quoted); /* a plain numbe
 /* made_answer.c: the record of this source in which the line's options are the fields. Its time is the record's own. */
 Text answer_of_fields(World *w, const Source *source, const StoryLine *line, Text id);
 
-/* statement.c: the language. What is wrong is said in `words`, in one line or more. outdated: see World. */
-bool story_play(const Venue *venue, const char *file, Text story, Buffer *words, Buffer *outdated);
-bool message_is_optional(Message message); /* a scenario may be older than this kind, and need not expect it */
-bool told_goes_to(const Told *t, Text name); /* an ID or a role */
-bool told_is(World *w, const Told *t, const Wanted *wanted);
+/* statement.c: the language. What is wrong is said in `words`, in one line or more. */
+bool story_play(const Venue *venue, const char *file, Text story, Buffer *words);
 Text told_text(World *w, const Told *t); /* as it would be expected */
 
 /* world.c: receivers, turns, beginning and ending */

@@ -37,7 +37,7 @@ def test_the_stories_that_are_shipped_hold(env: Env) -> None:
     for folder in (first, *(table.parent for table in first.glob("examples/*/people.csv"))):
         shutil.copytree(CONF / "holidays", folder / "holidays", dirs_exist_ok=True)
         results = played(folder).values()
-        assert results and all(story["passed"] and not story["outdated"] for story in results), results
+        assert results and all(story["passed"] for story in results), results
 
 
 def test_a_story_says_why_it_fails(env: Env) -> None:
@@ -48,6 +48,10 @@ def test_a_story_says_why_it_fails(env: Env) -> None:
         "late": (FRIDAY + 'answer r-1 customer=c territory=UKI csat=1 submitted="2026-11-13 16:00"\nexpect ana gets alert\n'
                  "expect case 1 rule is dissatisfied\nexpect case 1 window is Sat 2026-11-14 16:00", ""),
         "notepad": ("\ufeff" + ANAS.replace("\n", "\r\n"), ""),
+        "release": ("release 0.4.0\n" + ANAS, ""),
+        "unreachable": (ANSWER.replace("answer", "deliveries to hook-ana fail temporarily\ndeliveries to hook-joe fail temporarily\nanswer")
+                        + "anything may happen\nafter 1 hour\nana closes as duplicate\nafter 20 days", ""),
+        "no-excuse": ("release 0.4.0\n" + ANAS + 'expect it does not say "Nobody came."', 'expected it not to say "Nobody came."'),
         "role": (ANSWER + "expect manager gets alert", ":3: expected manager gets alert, got ana gets alert"),
         "early": (ANAS + "expect ana gets reminder at 23:00", "scheduled: ana gets reminder at Fri 2026-11-13 23:00"),
         "more": (ANSWER, "expected nothing else, got ana gets alert"),
