@@ -13,6 +13,7 @@ from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Self
+from uuid import UUID
 
 from harness.core import (
     CTL,
@@ -138,7 +139,7 @@ class Reps:
 
     def __init__(self, daemon: Running, cases: list[dict], figures: Figures):
         self.daemon, self.figures = daemon, figures
-        self.links = [f"/c/{token(case['owner'], case['number'])}" for case in cases]
+        self.links = [f"/c/{token(case['owner'], case['number'], identity=UUID(case['id']).bytes)}" for case in cases]
         self.turns, self.since = itertools.count(), 0.0
         self.is_enough = False
         self.seconds: list[float] = []

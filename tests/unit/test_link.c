@@ -225,7 +225,7 @@ TEST(address, of_a_reply_is_for_one_person_and_one_case)
         Link link = link_of(TEXT("ana")), read;
         for (link.sequence = 1; link.sequence < 100000; link.sequence *= 7) {
                 expect_one_person_and_case(&link, *state);
-                expect_one_person_and_case(&(Link){ 123456789, link.sequence, TEXT("ana") }, *state);
+                expect_one_person_and_case(&(Link){ 0, link.sequence, TEXT("ana") }, *state);
         }
         const Text address = link_address(TEXT(KEY), TEXT("loop@example.com"), &link, *state);
         link.id.bytes[sizeof(link.id.bytes) - 1] ^= 1;

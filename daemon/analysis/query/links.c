@@ -6,47 +6,19 @@
 #include "store/digests.h"
 #include "store/discontinuities.h"
 #include "store/events.h"
-#include "store/meta.h"
 #include "store/outbox.h"
 
-/* Validates a link that has no ID. `key` names the meta entry in which migration 26 stored the highest value at the
- * upgrade; a higher value is stale. A database that was never upgraded has no such entry, and there the row must be
- * older than any restore. */
-static int legacy_link_fail_if_stale(Store *store, const char *key, int64_t value, WallTime created_at)
-{
-        CLEANUP(arena_freep) Arena *arena = arena_new(256);
-        Text stored = TEXT_NONE;
-        int64_t highest;
-        Discontinuity restore;
-        int r = store_meta_get(store, key, arena, &stored);
-        if (r < 0)
-                return r;
-        if (text_integer(stored, &highest))
-                return value <= highest ? 0 : -ESTALE;
-        r = store_last_restore(store, wall_is_set(created_at) ? created_at : WALL_NEVER, &restore);
-        if (r < 0)
-                return r;
-        return wall_is_set(restore.at) ? -ESTALE : 0;
-}
-
 /* Checks that a list or digest is the one for which the link was issued. `found` is the return value of loading it. */
-static int link_check_issued_for_target(Store *store, const Link *link, const char *key, int found, WallTime due_at)
+static int link_check_issued_for_target(const Link *link, int found, WallTime due_at)
 {
         if (found < 0 && found != -ENOENT)
                 return found;
-        if (!id_is_set(link->id))
-                return legacy_link_fail_if_stale(store, key, link->sequence, due_at);
         return memcmp(link->id.bytes, link_id(due_at, link_holder(link)).bytes, sizeof(link->id.bytes)) == 0 ? 0
                                                                                                              : -ESTALE;
 }
 
 int link_resolve_case(Store *store, Link *link, Arena *arena UNUSED)
 {
-        if (!id_is_set(link->id)) {
-                WallTime opened_at;
-                const int r = store_event_time(store, link->case_number, 1, &opened_at);
-                return r < 0 ? r : legacy_link_fail_if_stale(store, "legacy_cases", link->case_number, opened_at);
-        }
         const int r = store_case_number(store, link->id, &link->case_number);
         return r == -ENOENT ? -ESTALE : r;
 }
@@ -55,14 +27,14 @@ int link_resolve_list(Store *store, Link *link, Arena *arena)
 {
         Delivery list = { 0 };
         const int r = store_delivery_load(store, link->sequence, arena, &list);
-        return link_check_issued_for_target(store, link, "legacy_lists", r, list.due_at);
+        return link_check_issued_for_target(link, r, list.due_at);
 }
 
 int link_resolve_digest(Store *store, Link *link, Arena *arena)
 {
         Digest digest = { 0 };
         const int r = store_digest_load(store, link->sequence, arena, &digest);
-        return link_check_issued_for_target(store, link, "legacy_digests", r, digest.due_at);
+        return link_check_issued_for_target(link, r, digest.due_at);
 }
 
 int link_check_event(Store *store, const Link *link, int64_t event)
@@ -74,8 +46,6 @@ int link_check_event(Store *store, const Link *link, int64_t event)
                 return r;
         if (!wall_is_set(at))
                 return -ESTALE;
-        if (!id_is_set(link->id))
-                return legacy_link_fail_if_stale(store, "legacy_events", at.us, at);
         r = store_last_restore(store, at, &restore);
         if (r < 0)
                 return r;
@@ -87,12 +57,6 @@ int link_reply_candidates(Store *store, Text address, Arena *arena, Link **ret)
         Link link;
         if (!link_address_parse(address, arena, &link) || (link.case_number == 0 && !id_is_set(link.id)))
                 return 0;
-        if (!id_is_set(link.id)) {
-                const int r = link_resolve_case(store, &link, arena);
-                *ret = arena_new_of(arena, Link);
-                **ret = link;
-                return r < 0 ? r : 1;
-        }
         CaseIdentity *cases;
         const int count = store_cases_with_id_prefix(store, link.id, LINK_ID_PREFIX_BYTES, arena, &cases);
         if (count <= 0)
@@ -112,17 +76,15 @@ int link_receipt_find(Session *session, Text address, Text reader, Arena *arena,
         Digest digest;
         if (!link_address_parse(address, arena, &link) || link.case_number > 0 || id_is_set(link.id))
                 return -ENOENT;
-        int r = store_digest_load(session_store(session), link.sequence, arena, &digest);
+        const int r = store_digest_load(session_store(session), link.sequence, arena, &digest);
         if (r < 0)
                 return r;
         link.key = roster_key(&session_config(session)->roster, reader);
-        if (!link_address_is_signed(session_reply_key(session), address, &link, arena))
-                link.id = link_id(digest.due_at, link.key);
+        link.id = link_id(digest.due_at, link.key);
         if (!link_address_is_signed(session_reply_key(session), address, &link, arena))
                 return -ENOENT;
-        r = link_resolve_digest(session_store(session), &link, arena);
         *ret = link.sequence;
-        return r == -ESTALE ? -ENOENT : r;
+        return 0;
 }
 
 int link_find_list_by_bounce_address(Session *session, Text address, Arena *arena, Delivery *ret)

@@ -249,8 +249,8 @@ static Text base32_read(Text text, Arena *arena)
         return buffer_text(&b);
 }
 
-/* About a case: sequence, ID prefix, a button's time, short MAC. A digest's receipt, and every tag of releases up to 0.2.0:
- * case number, sequence, MAC. The two differ in length after the second number, since an ID starts with a small byte. */
+/* About a case: sequence, ID prefix, a button's time, short MAC. A digest's receipt or a list's bounce address:
+ * case number (0), sequence, MAC. The two differ in length after the second number, since an ID starts with a small byte. */
 static Text reply_tag(Text key, const Link *link, Arena *arena)
 {
         Buffer b = buffer_in(arena);

@@ -1,7 +1,5 @@
 /* links.h - finds the case, list or digest that a signed link, reply address or button refers to. After a restore
- * from backup, the database reuses the numbers of lost rows, so links are matched by ID and not by number. Links
- * from releases up to 0.2.0 carry only a number, and are valid if the database already had that number when it was
- * upgraded.
+ * from backup, the database reuses the numbers of lost rows, so links are matched by ID and not by number.
  * Errors:  -ESTALE if the target no longer exists, or is still missing after a restore; otherwise those of the
  *          store. */
 #pragma once

@@ -15,7 +15,7 @@ typedef struct Link {
                               * without a case: the number of a list or a digest, the days of a report, or 0 */
         Text person;         /* id */
         WallTime until;      /* whole minutes; what is beyond them is cut off */
-        CaseId id;           /* of the case, list or digest; unset: it names none, or is of a release up to 0.2.0 */
+        CaseId id;           /* of the case, list or digest; unset: it names none */
         WallTime issued_at;  /* of a button, rounded up to a millisecond */
         bool is_stable;      /* for a person who is signed in: the token is only the number, if any, and no credential */
         Text key;            /* person_key(), which is signed in place of the id; absent: it is the id */

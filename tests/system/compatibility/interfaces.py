@@ -27,7 +27,7 @@ from harness.core import CTL, Env, instant_text, running_kafka
 from harness.forms import request
 from harness.patience import eventually
 from web.test_api import System, token_of
-from web.test_page import token
+from web.test_page import case_token, token
 
 from compatibility.test_upgrade import reminders, restored
 from compatibility.upgrade import FIXTURES
@@ -53,7 +53,7 @@ class Interfaces:
     def page(self, person: str, place: str, form: str = "") -> tuple[int, Any, str]:
         """place: "c/5" or "report?page=pilot"."""
         route, number, query = re.fullmatch(r"(\w+)/?(\d*)(.*)", place).groups()
-        link = token(person, int(number or 0), self.until, sequence=99 if number else 0)
+        link = case_token(self.site.daemon, person, int(number), self.until, 99) if number else token(person, until=self.until)
         fields = [tuple(pair.split("=")) for pair in form.split("&")] if form else None
         return request(f"http://{self.site.web}/{route}/{link}{query}", fields)
 

@@ -1,8 +1,5 @@
 """The configuration, database, links and JSON of each release keep working. upgrade.py describes the fixtures."""
 
-import base64
-import hashlib
-import hmac
 import json
 import re
 import shutil
@@ -11,7 +8,6 @@ import subprocess
 import time
 from contextlib import closing
 from urllib.parse import urlsplit
-from urllib.request import Request, urlopen
 
 import pytest
 from harness.core import CTL
@@ -19,7 +15,7 @@ from harness.forms import Page
 from harness.patience import eventually
 from harness.postgres import Postgres
 from mocks.fault_time import Faults
-from web.test_page import Phone, token
+from web.test_page import Phone
 
 from compatibility.upgrade import ACTIONS, ALL_DELIVERIES, CASES, FIXTURES, Installation, database_dump
 
@@ -127,30 +123,32 @@ def test_from_3f9903bd(env):
     assert "people.csv" in env.logs(), "the rounded phone number is a warning"
 
 
+def issued_link(site, before):
+    link = next(note["data"]["case"]["url"] for note in before["notifications"] if note["data"]["case"]["number"] == 5)
+    return Phone(f"http://{site.web}{urlsplit(link).path}")
+
+
 def upgraded_with_links(env, release, database="sqlite"):
     site, before = upgraded(env, release, database)
     assert "Kommentar: “Nobody called back.”" in chat_reminder(site)
-    link = next(note["data"]["case"]["url"] for note in before["notifications"] if note["data"]["case"]["number"] == 5)
-    phone = Phone(f"http://{site.web}{urlsplit(link).path}")
+    phone = issued_link(site, before)
     assert "Zoë Müller" in phone.ask().text
     assert phone.send(result="spoke").status == 200
     assert site.query("case 5")["case"]["state"] == "contacted"
     return site, before
 
 
-def press(site, release, choice, number):
-    """Presses a chat button as the release has signed it, and returns the answer. Reply addresses have the same token."""
-    key = re.search(r"'reply_key','(\w+)'", (FIXTURES / release / "sqlite.sql").read_text())[1].encode()
-    fields = bytes([number, 1])
-    mac = hmac.new(key, b"closedloop reply\0" + fields + b"ana", hashlib.sha256).digest()[:16]
-    value = f"{choice}+{base64.b32encode(fields + mac).decode().rstrip('=').lower()}@ana"
-    body = json.dumps({"context": {"answer": value}}).encode()
-    with urlopen(Request(f"http://{site.web}/chat/mattermost", body, {"Content-Type": "application/json"})) as answer:
-        return json.load(answer)["ephemeral_text"]
+def upgraded_without_case_ids(env, release):
+    """Its links name a case only by number, which a restore can give to another case."""
+    site, before = upgraded(env, release)
+    assert "Kommentar: “Nobody called back.”" in chat_reminder(site)
+    page = issued_link(site, before).ask()
+    assert page.status == 410 and "Zoë Müller" not in page.text
+    assert "Zoë Müller" in Phone(f"http://{site.web}{urlsplit(reminders(site)[5]['data']['case']['url']).path}").ask().text
 
 
 def test_from_97fe6ed4(env):
-    upgraded_with_links(env, "97fe6ed4")
+    upgraded_without_case_ids(env, "97fe6ed4")
 
 
 def test_from_97fe6ed4_on_postgresql(env):
@@ -158,13 +156,7 @@ def test_from_97fe6ed4_on_postgresql(env):
 
 
 def test_from_445de42b(env):
-    site, before = upgraded_with_links(env, "445de42b")
-    press(site, "445de42b", "spoke", 3)
-    # What the release issued later than this database, which is then a restored backup:
-    assert Phone(f"http://{site.web}/c/{token('ana', CASES + 1, before['at'] + 3600)}").ask().status == 410
-    assert "Wiederherstellung" in press(site, "445de42b", "spoke", CASES + 1)
-    assert "Wiederherstellung" in press(site, "445de42b", f"undo-{len(site.query('case 3')['events'])}", 3)
-    assert site.query("case 3")["case"]["state"] == "contacted"
+    upgraded_without_case_ids(env, "445de42b")
 
 
 def test_from_445de42b_on_postgresql(env):

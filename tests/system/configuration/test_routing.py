@@ -15,7 +15,7 @@ from files.test_inputs import run
 from harness.chats import page
 from harness.core import CTL, DAEMON, PEOPLE, ROOT, Env, eventually, free_port, person, raw_line
 from harness.forms import Page
-from web.test_page import token
+from web.test_page import case_token
 
 from configuration.test_plan import MAIN, POLICY, RULES, SOURCE, ctl
 
@@ -244,7 +244,7 @@ def test_the_history_does_not_say_that_the_informed_were_asked_to_call(env: Env)
     daemon = env.daemon(env.config(kafka, topic, env.receivers(), changes | {MAIN: changes[MAIN] | {"web": web}})).start()
     kafka.produce_raw(topic, [raw_line(b'{"id": "r", "customer": "c", "nps": 0, "territory": "UKI"}')])
     eventually(lambda: daemon.ctl("cases"), "the case is open")
-    text = Page(f"{web['url']}/c/{token('ana', 1)}").text
+    text = Page(f"{web['url']}/c/{case_token(daemon, 'ana', 1)}").text
     assert "You were asked to call" in text and "Ben Okoye was notified" in text and "Okoye was asked" not in text, text
 
 

@@ -12,7 +12,7 @@ from urllib.request import urlopen
 from harness.chats import CHATS, channel, checked, page
 from harness.core import PEOPLE, Env, eventually, person
 from mocks.receivers import Receivers
-from web.test_page import Phone, token
+from web.test_page import Phone, list_token
 
 TOGETHER = 2  # seconds
 
@@ -126,7 +126,7 @@ def test_promoters_come_on_one_list_and_are_ticked_off(env: Env) -> None:
     assert anas["held"] == "morning" and anas["next_at"] and not daemon.ctl("cases")
 
     def phone_of(who: str, entry: dict) -> Phone:
-        return Phone(f"{web['url']}/list/{token(who, sequence=entry['list'])}")
+        return Phone(f"{web['url']}/list/{list_token(daemon, who, entry['list'])}")
     phone = phone_of("ana", anas)
     assert phone.ask().text.count("About the invoice") == 2 and "Guest" not in phone_of("ben", anas).ask().text
     text = phone.send(thanked=anas["delivery"]).text

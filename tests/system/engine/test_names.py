@@ -11,7 +11,7 @@ from pathlib import Path
 from harness.company import Company, complaint, day
 from harness.core import CTL, Env, eventually, person
 from harness.forms import Page
-from web.test_page import token
+from web.test_page import case_token
 
 # A number without a leading zero could also be a count, so sentences name it only in the phrases of person_label.c.
 NAMES = {"010403": "Ana Lima", "910436": "Ben Okoye", "910437": "Cleo Marin", "910438": "Dan Roy", "910001": "Joe Marsh",
@@ -133,7 +133,7 @@ def test_every_employee_number_has_its_name(env: Env):
     for route, query in (("me", ""), ("board", ""), ("cases", ""), ("report", "by=rep"), ("improvements", ""), ("rep", f"person={BEN}")):
         shown[f"page {route}"] = company.page(JOE, route, query).text
     for number in range(1, 7):
-        shown[f"page of case {number}"] = Page(f"{company.url}/c/{token(JOE, number)}").text
+        shown[f"page of case {number}"] = Page(f"{company.url}/c/{case_token(company, JOE, number)}").text
     shown["notifications"] = "\n".join(f"{mail['Subject']}\n{mail.get_body(('plain',)).get_content()}"
                                        for _, mail in company.receivers.mails())
     assert "Ben Okoye" in shown["page of case 2"] and "Dan Roy" in shown["notifications"]

@@ -17,7 +17,7 @@ from harness.core import CTL, HERE, CtlError, Env, eventually
 from harness.forms import Page
 from harness.group import Group, await_dealt
 from mocks.receivers import Receivers
-from web.test_page import token
+from web.test_page import case_token
 
 from files.test_init import init, sample
 
@@ -91,7 +91,7 @@ def test_a_complaint_with_a_score_of_9_reaches_a_rep_with_its_explanation(env: E
     assert "Flagged for: “RUDE”" in alert(company.receivers, "Marta")
     assert len(company.ctl("cases")) == 1
     assert re.search(r'complaint.yes is 0\.\d+.*words: "RUDE"', " ".join(company.output("why", "1").split()))
-    assert "Flagged for: “RUDE”" in Page(f"{company.url}/c/{token('ana', 1)}").text
+    assert "Flagged for: “RUDE”" in Page(f"{company.url}/c/{case_token(company, 'ana', 1)}").text
     assert [(t["name"], t["count"]) for t in company.ctl("topics")["topics"]] == [("conduct", 1)]
 
     good = model.read_bytes()
@@ -168,7 +168,7 @@ def test_labels_come_from_scores_and_from_causes(env: Env) -> None:
     company.ctl("reload")
     company.produce(response("Marta", "The courier lost my parcel", 3))
     company.ctl("contact", 33, "--by", "ana")
-    page = Page(f"{company.url}/c/{token('ana', 33)}")
+    page = Page(f"{company.url}/c/{case_token(company, 'ana', 33)}")
     assert "Suggested cause, based on the comment: delivery" in page.text
     page.submit(result="recovered")
     assert (company.ctl("case", 33)["case"]["state"], company.ctl("case", 33)["case"]["cause"]) == ("closed", None)

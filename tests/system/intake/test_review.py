@@ -14,7 +14,7 @@ from harness.chats import page as page_settings
 from harness.core import Daemon, Env, eventually, raw_line
 from harness.forms import Page, request
 from mocks.fault_time import Faults
-from web.test_page import token
+from web.test_page import list_token, token
 
 SEED = 1
 LIST = re.compile(r"http://[\d.:]+/list/[\w-]+")
@@ -121,7 +121,7 @@ def test_only_the_reviewer_sees_and_opens_an_entry(env: Env):
     kafka.produce(topic, [{"response_id": "r1", "customer": {"id": "c1"}, "account": {"territory": "UKI"}, "answers": {"reason": "It leaks"}}])
     number = eventually(lambda: daemon.ctl("reviews")[0]["review"], "the response is listed")
     for who, is_asked in (("ben", False), ("joe", False), ("ana", True)):
-        url = f"{web['url']}/list/{token(who, sequence=number)}"
+        url = f"{web['url']}/list/{list_token(daemon, who, number)}"
         assert ("It leaks" in request(url)[2]) == is_asked and not daemon.ctl("cases")
         assert request(url, [("review", str(number))])[0] == (303 if is_asked else 404)
     assert len(daemon.ctl("cases")) == 1 and daemon.stop() == 0

@@ -127,7 +127,7 @@ def test_an_old_link_leads_to_its_own_customer_or_changes_nothing(env: Env) -> N
     for replacement in backup, None:
         site.renumber(replacement)
         by_number = [Phone(f"{site.web['url']}/c/{token('ana', number, sequence=1)}").ask().status for number in (1, 2)]
-        assert by_number == [200 if replacement else 410, 410], "links of releases up to 0.2.0 work unless they are ambiguous"
+        assert by_number == [410, 410], "a number alone opens no case"
         assert "Maria" in links["Maria"].ask().text
         refusal = links["Lost"].ask("POST", {"result": "spoke"})
         assert refusal.status == 410 and OUTDATED in refusal.text and "../me/" in refusal.text

@@ -14,7 +14,7 @@ from typing import Any, Iterator
 from harness.chats import page, secret_file
 from harness.core import CTL, DAEMON, ROOT, Books, Daemon, Env, answers, eventually, unhappy
 from harness.postgres import Postgres, program
-from web.test_page import Phone, token
+from web.test_page import Phone, case_token
 
 PASSING = ("instance", "lease", "news")
 AWKWARD = "it's \"é\" \\u0000 \\ \t\n\U0001f600"
@@ -192,7 +192,7 @@ def test_a_service_moves_to_postgresql_and_back_and_its_links_and_numbers_go_on(
         eventually(lambda: not Books(produced).add_received(receivers.records()).count.lost, "all are told")
         cases = daemon.ctl("cases")
         assert [case["number"] for case in cases] == list(range(len(produced), 0, -1))
-        assert Phone(f"http://{web['listen']}/c/{token(cases[-1]['owner'], 1)}").send(result="no-answer").status == 200
+        assert Phone(f"http://{web['listen']}/c/{case_token(daemon, cases[-1]['owner'], 1)}").send(result="no-answer").status == 200
 
     def move(*arguments: Any, code: int = 0) -> str:
         return run(CTL, "migrate-store", "-c", shared.config, *arguments, code=code)

@@ -15,7 +15,7 @@ from harness.core import Env, eventually
 from harness.forms import Page, spreadsheet
 
 from web.test_api import System, token_of
-from web.test_page import token
+from web.test_page import case_token
 
 SEED = 20261228
 TOKENS = {"crm": {}, "ana": {"person": "ana"}, "ben": {"person": "ben"}, "joe": {"person": "joe"}, "otto": {"person": "otto"},
@@ -97,7 +97,7 @@ def test_people_and_their_tokens_cannot_reach_control_and_shadow_cases(env: Env)
         for action in ({"act": "contact"}, {"act": "close", "outcome": "declined"}):
             assert api["ana"].ask(f"cases/{number}/acts", action).status == 404
         for who in ("ana", "joe", "otto"):
-            link = f"{company.url}/c/{token(who, number, sequence=1)}"
+            link = f"{company.url}/c/{case_token(company, who, number, sequence=1)}"
             assert Page(link).status == Page(link, [("result", "spoke")]).status == 404
         assert company.ctl("case", number) == before
     assert api["crm"].ask("cases/3/acts", {"act": "contact", "by": "ana"}).status == 200

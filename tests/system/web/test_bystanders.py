@@ -9,7 +9,7 @@ from harness.company import STAFF, Company, complaint, day
 from harness.core import Env
 from harness.forms import Page
 
-from web.test_page import token
+from web.test_page import case_token
 
 SECRETS = ("noisy", "smelly", "Norma", "Sully", "Bills")
 ROUTES = ("me", "cases", "feedback", "team", "report", "improvements")
@@ -18,7 +18,7 @@ ROUTES = ("me", "cases", "feedback", "team", "report", "improvements")
 def rights(company: Company, who: str) -> dict:
     """For each page: whether it opens, and which customers and comments it shows. A case's link alone gives partial access."""
     pages = {route: company.page(who, route) for route in ROUTES}
-    cases = {number: Page(f"{company.url}/c/{token(who, number, sequence=company.ctl('case', number)['case']['sequence'])}") for number in (1, 2)}
+    cases = {number: Page(f"{company.url}/c/{case_token(company, who, number, sequence=company.ctl('case', number)['case']['sequence'])}") for number in (1, 2)}
     found = {name: (page.status, [word for word in SECRETS if word in page.body]) for name, page in (pages | cases).items()}
     return found | {"lists": [case["number"] for case in company.ctl("cases", "--for", who)]}
 

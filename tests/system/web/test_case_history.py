@@ -9,7 +9,7 @@ from harness.forms import Page
 from intake.test_review import restart_later
 
 from web.test_journey import Browser
-from web.test_page import token
+from web.test_page import case_token
 
 
 def entries(page):
@@ -22,7 +22,7 @@ def test_repeated_notices_are_one_line_until_somebody_acts(env):
     company.files["policies.d/one-day.conf"] = {"policy.least_notice": "1 second", "policy.resolution": {"within": "1 day", "repeat": "1 day"}}
     company.start(complaint("Marta", "ana"))
     company.ctl("contact", 1, "--by", "ana")
-    url = f"{company.url}/c/{token('ana', 1, until=4e9, sequence=1)}"
+    url = f"{company.url}/c/{case_token(company, 'ana', 1, until=4e9, sequence=1)}"
 
     def days_pass(first, last):
         for days in range(first, last + 1):

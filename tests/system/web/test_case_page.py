@@ -14,7 +14,7 @@ from harness.company import REPS, Company, complaint, day
 from harness.core import Env, eventually, person
 from harness.forms import Control, Fields, Form, Page
 
-from web.test_page import token
+from web.test_page import case_token
 
 
 def soon() -> str:
@@ -247,7 +247,7 @@ def test_closing_is_honest_and_can_be_amended_by_owner_and_manager(env: Env, has
     decline = next(control.value for control in dan.controls("result") if control.value.startswith("decline-"))
     dan.submit(("result", decline), (decline.replace("-", "-note-"), "Out of warranty"))
     assert "declined a commitment" in company.page("joe").follow("Team").text
-    page = Page(f"{company.url}/c/{token('joe', 1)}").submit(result="amend", outcome="lost", cause="delivery")
+    page = Page(f"{company.url}/c/{case_token(company, 'joe', 1)}").submit(result="amend", outcome="lost", cause="delivery")
     assert "Joe Marsh updated the outcome: lost. Cause: delivery." in page.text
     page.submit(result="amend", cause="")
     case = company.ctl("case", 1)["case"]

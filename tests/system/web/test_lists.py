@@ -12,7 +12,7 @@ from harness.core import CtlError, Env
 from harness.forms import Page, spreadsheet
 
 from web.test_api import System
-from web.test_page import token
+from web.test_page import case_token, token
 
 JOSE, ANNE, LUKASZ, TOM = "José Müller", "Anne O’Neil", "Łukasz Straße", "Tom Berg"
 SEARCHES = {
@@ -150,7 +150,7 @@ def test_every_role_on_every_route(env: Env) -> None:
         for targets, expected in zip(routes, row, strict=True):
             for target in targets:
                 route, _, query = target.partition("?")
-                page = Page(f"{company.url}/{route}/{token(who, int(route == 'c'))}?{query}")
+                page = Page(f"{company.url}/{route}/{case_token(company, who, 1) if route == 'c' else token(who)}?{query}")
                 seen = "".join(letter for letter, marker in markers.items() if marker in page.body)
                 assert (page.status, seen) == (404 if expected is None else 200, expected or ""), (who, target, page.status, seen)
         menu = {"My work": row[0], "Team": row[3], "Reports": row[5], "Feedback": row[4]}

@@ -12,7 +12,7 @@ from harness.company import Company, complaint, day
 from harness.core import Env, eventually
 from harness.forms import Browser, Page
 
-from web.test_page import token
+from web.test_page import case_token, token
 
 HEADER = "X-Auth-Request-Email"
 TOKEN = re.compile(r"/A[\w-]{26,}")
@@ -74,12 +74,12 @@ def test_addresses_hold_no_credential_and_open_with_the_readers_rights(env: Env)
 
 def test_a_pasted_link_never_acts_as_its_holder_for_somebody_else(env: Env) -> None:
     company = company_with_login(env).start(complaint("Norma", "ana", "noisy"))
-    url, link = company.url, f"{company.url}/c/{token('joe', 1, sequence=1)}"
+    url, link = company.url, f"{company.url}/c/{case_token(company, 'joe', 1, sequence=1)}"
     ana = signed_in(company, "ana")
     assert ana.open(link).url == f"{url}/c/1" and ana.open(f"{url}/board/{token('joe')}").status == 404
     assert "Saved." in ana.open(link, [("result", "note"), ("note", "one"), ("sequence", "1")]).text
     assert signed_in(company, "dan").open(link).status == 404
-    assert ana.open(f"{url}/c/{token('joe', 1, time.time() - 3600)}").url == f"{url}/c/1"
+    assert ana.open(f"{url}/c/{case_token(company, 'joe', 1, time.time() - 3600)}").url == f"{url}/c/1"
 
     everywhere = Browser(ana.port, headers={HEADER: "dan@example.com"}, cookies=dict(ana.cookies))
     assert everywhere.open(link).status == 404, "the proxy names another person than the cookie"
@@ -145,7 +145,7 @@ def test_what_a_notification_opened_is_open_to_its_recipient_after_the_login(env
 
 def test_typed_text_survives_an_expired_link_or_login(env: Env) -> None:
     company = company_with_login(env).start(complaint("Norma", "ana"))
-    expired = f"{company.url}/c/{token('ana', 1, time.time() - 3600, 1)}"
+    expired = f"{company.url}/c/{case_token(company, 'ana', 1, time.time() - 3600, 1)}"
     for count, address in enumerate((f"{company.url}/c/1", expired), 1):
         ana = signed_in(company, "ana")
         form = next(form for form in ana.open(f"{company.url}/c/1").forms if form.offers("result", "note"))

@@ -9,12 +9,14 @@ import http.client
 import json
 import re
 import ssl
+import struct
 import subprocess
 import time
 from dataclasses import dataclass, field
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Any, Optional
 from urllib.parse import urlencode, urlsplit
+from uuid import UUID
 
 from harness.chats import LINK_KEY, browsed, page
 from harness.core import PEOPLE, CtlError, Daemon, Env, answers, eventually, today
@@ -246,13 +248,28 @@ def test_who_is_only_informed_reads_no_words_of_the_customer(env: Env) -> None:
 
 
 
-def token(person: str, case: int = 0, until: float = 0, sequence: int = 0, key: str = LINK_KEY, purpose: str = "link") -> str:
+def token(person: str, case: int = 0, until: float = 0, sequence: int = 0, key: str = LINK_KEY, purpose: str = "link",
+          identity: bytes = b"") -> str:
     """As daemon/notify/deliver/link.c makes them, written apart from it."""
     def number(n: int) -> bytes:
         return bytes([n]) if n < 128 else bytes([128 | n & 127]) + number(n >> 7)
-    said = b"\1" + number(int((until or time.time() + 86400) // 60)) + number(case) + number(sequence) + person.encode()
+    version = b"\2" if identity else b"\1"
+    said = version + number(int((until or time.time() + 86400) // 60)) + number(case) + number(sequence) + identity + person.encode()
     mac = hmac.new(key.encode(), f"closedloop {purpose}\0".encode() + said, hashlib.sha256).digest()[:16]
     return base64.urlsafe_b64encode(said + mac).rstrip(b"=").decode()
+
+
+def case_token(site, person: str, number: int, *more, **options) -> str:
+    """site: a daemon, or whatever else has its ctl()."""
+    return token(person, number, *more, identity=UUID(site.ctl("case", number)["case"]["id"]).bytes, **options)
+
+
+def list_token(site, person: str, delivery: int) -> str:
+    [due_at] = (datetime.fromisoformat(row["due_at"]) for row in site.ctl("deliveries") if row["delivery"] == delivery)
+    hashed = hashlib.sha256(b"".join(struct.pack("=I", len(part)) + part for part in (b"link", person.encode()))).digest()
+    identity = bytearray(round(due_at.timestamp() * 1000).to_bytes(6, "big") + hashed[:10])
+    identity[6], identity[8] = 0x80 | identity[6] & 0x0f, 0x80 | identity[8] & 0x3f
+    return token(person, sequence=delivery, identity=bytes(identity))
 
 
 def test_who_has_an_old_link_or_none_is_sent_a_new_one(env: Env) -> None:
@@ -262,7 +279,7 @@ def test_who_has_an_old_link_or_none_is_sent_a_new_one(env: Env) -> None:
     def links() -> list[str]:
         said = [json.loads(record["body"]) for record in receivers.records("http")]
         return [s["data"]["url"] for s in said if s["type"] == "link"]
-    old = Phone(f"{base}/c/{token('ana', 1, time.time() - 3600)}")
+    old = Phone(f"{base}/c/{case_token(daemon, 'ana', 1, time.time() - 3600)}")
     first = old.ask()
     assert first.status == 410 and "This link has expired" in first.text and "Maria" not in first.text
     assert old.ask("POST", {}).status == 410 and links() == []
@@ -305,7 +322,7 @@ def test_a_browser_without_scripts_a_keyboard_and_a_checker_of_accessibility_get
     daemon.ctl("refer", 1, "--by", "ana", "--to", "ben", "--what", "a new card", "--due", "23:59")
     arabic = link_to(receivers, "ben")
     pages = [ana.url, arabic, f"{base}/me/{token('ana')}", f"{base}/board/{token('joe')}", f"{base}/",
-             f"{base}/c/{token('ana', 1, time.time() - 3600)}"]
+             f"{base}/c/{case_token(daemon, 'ana', 1, time.time() - 3600)}"]
     said = browsed({"case": ana.url, "pages": pages})
     assert said["faults"] == {}, json.dumps(said["faults"], indent=1)
     story = said["story"]

@@ -13,7 +13,7 @@ from harness.forms import request
 from intake.test_kafka_acts import tell
 
 from web.test_api import System, token_of
-from web.test_page import token
+from web.test_page import case_token, token
 
 CLI, LOCAL, API, PAGE, REPLY, KAFKA = (1 << bit for bit in range(6))
 # Case 1 is Ana's and case 2 is Dan's. Each token with the cases that it sees.
@@ -103,7 +103,7 @@ def test_every_person_against_every_command(env: Env) -> None:
     for result in {command["name"] for command in commands()} | {"spoke", "voicemail", "mine", "declined"}:
         fields = [("result", result), ("note", "x"), ("to", "ana")]
         for person in ("ana", "joe", "gone"):
-            status, _, text = request(f"{company.url}/c/{token(person, 2)}", fields)
+            status, _, text = request(f"{company.url}/c/{case_token(company, person, 2)}", fields)
             assert status != 303 and "Secret" not in text, (person, result)
     assert actions_on(company, 2) == []
 

@@ -12,6 +12,7 @@ from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from typing import Any, Iterator
 from urllib.parse import quote_plus, urlencode, urlsplit
+from uuid import UUID
 
 from harness.chats import secret_file
 from harness.core import PEOPLE, Daemon, Env, answers, eventually
@@ -81,7 +82,8 @@ PIECES = [b"\0", b"\r\n", b"%00", b"%", b"&", b"=", b"\xff", b"%F0%9F%98%A1", b"
 class Stranger:
     """Asks for what there is, and for what there is not: requests of people and programs, most of them changed somewhere."""
 
-    def __init__(self, seed: int, schema: dict, texts: list[str]):
+    def __init__(self, seed: int, schema: dict, texts: list[str], case_ids: dict[int, bytes]):
+        self.case_ids = case_ids
         self.random = random.Random(seed)
         self.fields: dict[str, Any] = schema["components"]["schemas"]["Act"]["properties"]
         self.texts = texts + [person["id"] for person in PEOPLE]
@@ -109,7 +111,7 @@ class Stranger:
     def request(self) -> tuple[bytes, bool]:
         """And whether it is whole, so that an answer is sure to come."""
         number, who = self.random.randrange(1, CASES + 2), self.random.choice(PEOPLE)["id"]
-        page = self.random.choice([f"c/{token(who, number)}", f"me/{token(who)}", f"board/{token(who)}", f"board/{token(who)}?csv", ""])
+        page = self.random.choice([f"c/{token(who, number, identity=self.case_ids.get(number, bytes(range(16))))}", f"me/{token(who)}", f"board/{token(who)}", f"board/{token(who)}?csv", ""])
         query = "&".join(f"{name}={quote_plus(str(self.value(name)))}" for name in self.random.choices(
             ["state", "owner", "customer", "territory", "limit", "cursor", "skip", "failed", "case"], k=self.random.randrange(4)))
         listed = self.random.choice(["cases", f"cases/{number}", f"cases/{number}/deliveries", "deliveries"])
@@ -150,7 +152,8 @@ def test_what_strangers_make_up_is_answered_and_ends_nothing(env: Env) -> None:
     eventually(lambda: len(daemon.ctl("cases", "--limit", 100)) > CASES / 2, "there are cases")
     place = urlsplit(ana.url)
     schema = json.loads(Phone(f"http://{place.netloc}/v1/openapi.json").ask().text)
-    stranger, seen = Stranger(seed, schema, SEEDS), set()
+    case_ids = {case["number"]: UUID(case["id"]).bytes for case in daemon.ctl("cases", "--limit", 100)}
+    stranger, seen = Stranger(seed, schema, SEEDS, case_ids), set()
     last = env.folder / "last-requests"
     for number in range(count):
         asked, is_whole = stranger.request()

@@ -14,7 +14,7 @@ from harness.core import DAEMON, Env, eventually
 from harness.forms import Page
 
 from web.test_login import HEADER, browser, signed_in
-from web.test_page import token
+from web.test_page import case_token
 
 CHAT = {chat.type: chat for chat in CHATS}
 PHONE = "+44 20 7946 0958"
@@ -221,7 +221,7 @@ def test_forged_forms_change_nothing(env: Env) -> None:
     values |= {name: when for name in ("when", "appointment-at", "moved-at", "next-at")} | {"refer-to": "ben", "event": event}
     for result in "message", "unsubscribe", "unblock", "correct", "correct-address", "help", "undo":
         assert Page(f"{link}?as=ana", [("result", result), *values.items()]).status == 409, result
-    news = f"{team.url}/t/{token('ben', 1, purpose='team summary room')}"       # of a message that asks nothing
+    news = f"{team.url}/t/{case_token(team, 'ben', 1, purpose='team summary room')}"       # of a message that asks nothing
     assert "Marta" in Page(news).text and "A refund" not in acting(news, "ben").text
     for result in ("appointment", "move", "cancel", "dismiss", "later", "mark-yes", "mark-no", "mark-stop", "commit", "refer", "amend", "reopen",
                    "spoke", "declined"):        # the last two with a commitment
@@ -236,7 +236,7 @@ def test_forged_forms_change_nothing(env: Env) -> None:
     page = Page(f"{link}?as=ana&number=2", [("result", "note"), ("note", "x"), ("number", "2"), ("case", "2"), ("by", "dan")])
     assert Page(page.url, [("result", "undo"), ("event", page.controls("event")[0].value), ("earlier", event)]).status == 409
     assert team.actions() == [("commit", "ana"), ("note", "ana")] and not team.actions(2)
-    assert Page(f"{team.url}/t/{token('ana', 1)}").status == 404
+    assert Page(f"{team.url}/t/{case_token(team, 'ana', 1)}").status == 404
 
 
 def test_when_a_link_ends(env: Env) -> None:
@@ -249,7 +249,7 @@ def test_when_a_link_ends(env: Env) -> None:
 
     team.ctl("forget", "--customer", "Olga")
     assert "Olga" not in Page(erased).body and not Page(f"{erased}?as=ana").forms
-    expired = f"{team.url}/t/{token('ana', 1, time.time() - 120, purpose='team alert room')}"
+    expired = f"{team.url}/t/{case_token(team, 'ana', 1, time.time() - 120, purpose='team alert room')}"
     for page in Page(expired), Page(expired, [("result", "new-link")]):
         assert page.status == 410 and not page.forms and not page.links
 

@@ -12,7 +12,7 @@ from harness.core import Env, eventually
 from harness.forms import Page, request
 
 from web.test_access import company_with_tokens
-from web.test_page import token
+from web.test_page import case_token
 
 DATABASES = pytest.mark.parametrize("database", ["sqlite", "postgresql"])
 OLD_PHONE, NEW_PHONE = "+44 20 5550 0199", "+44 20 7946 0321"
@@ -78,7 +78,7 @@ def test_next_follows_the_queue_through_a_long_backlog(env: Env, database: str) 
     eventually(lambda: company.ctl("queue", "ana")["counts"]["now"] == 250, "all cases are open")
     fall_due(company, "appointment", 250, "--by", "ana", "--at")
     eventually(lambda: queue(company, "ana")[0] == ("now", "appointment", 250), "the appointment is due")
-    url = f"{company.url}/c/{token('ana', 5)}"
+    url = f"{company.url}/c/{case_token(company, 'ana', 5)}"
     assert "Continue with Client 250 " in Page(url).text and "left to do" not in Page(url).text
     assert "Continue with Client 1 " in next_of(Page(url)).text
     for number in (250, *range(1, 211)):
@@ -138,7 +138,7 @@ def test_a_correction_reaches_notifications_search_export_and_erasure(env: Env, 
     exported = json.dumps(company.ctl("export", "--customer", "c-1"), ensure_ascii=False)
     assert all(value in exported for value in old + new)
     company.ctl("forget", "--customer", "c-1")
-    left = Page(f"{company.url}/c/{token('ben', 1)}").body + json.dumps(company.ctl("case", 1), ensure_ascii=False)
+    left = Page(f"{company.url}/c/{case_token(company, 'ben', 1)}").body + json.dumps(company.ctl("case", 1), ensure_ascii=False)
     assert company.ctl("cases", "--search", "zoe") == [] and company.daemon.stop() == 0
     left += "".join(company.daemon.store_copy(env.folder / "copy.db").iterdump())
     assert [value for value in old + new if value in left] == []

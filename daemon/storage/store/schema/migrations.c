@@ -53,9 +53,6 @@ _Static_assert(MESSAGE_LIST == 25 && HOLD_STORM == 2 && HOLD_MORNING == 4 && LIS
         BUCKET(name, 0) BUCKET(name, 1) BUCKET(name, 2) BUCKET(name, 3) BUCKET(name, 4) BUCKET(name, 5) \
         BUCKET(name, 6) BUCKET(name, 7) BUCKET(name, 8) BUCKET(name, 9) BUCKET(name, 10)                \
         " " name "_sum REAL NOT NULL, " name "_squares REAL NOT NULL,"
-#define LEGACY(name, column, table)                                                                                    \
-        "INSERT INTO meta SELECT 'legacy_" name "', CAST(coalesce((SELECT max(" column ") FROM " table "), 0) AS TEXT) " \
-        "FROM meta WHERE key = 'reply_key';"
 
 const char *const schema_migrations[] = {
         /* version 1 */
@@ -621,9 +618,6 @@ const char *const schema_migrations[] = {
         " at INTEGER NOT NULL,"
         " since INTEGER,"
         " topic TEXT) STRICT;"
-        /* what links without an identity, which were issued until now, can refer to */
-        LEGACY("cases", "number", "cases") LEGACY("lists", "number", "delivery")
-        LEGACY("digests", "number", "digest") LEGACY("events", "at", "case_event")
         /* logical replication needs a primary key on every table */
         "ALTER TABLE absence RENAME TO absence_25;"
         "CREATE TABLE absence ("
