@@ -777,7 +777,8 @@ static void rules_that_can_never_match_are_known(void **state UNUSED)
                 { "csat < 1", false },
                 { "csat <= 1", true },
                 { "nps <= 3 and nps >= 9", false },
-                { "nps > 6 and nps < 7", true }, /* 6.5 */
+                { "nps > 6 and nps < 7", false }, /* An nps is a whole number. */
+                { "csat > 2 and csat < 3", true },
                 { "nps > 6 and nps <= 6", false },
                 { "nps >= 6 and nps <= 6", true },
                 { "nps >= 6 and nps <= 6 and nps != 6", false },
@@ -803,7 +804,8 @@ static void rules_that_can_never_match_are_known(void **state UNUSED)
                 { "segment in ['a','b'] and segment in ['b','c']", true },
                 { "segment in ['a','b'] and segment not in ['a','b','c']", false },
                 { "segment not in ['a','b']", true },
-                { "comment contains 'a' and comment not contains 'a'", true }, /* searches are not looked into */
+                { "comment contains 'a' and comment not contains 'a'", false },
+                { "comment contains 'ab' and comment not contains 'a'", true }, /* searches are not looked into */
                 { "l in ['a'] and l in ['b']", true },
                 { "l in ['a'] and not exists l", false },
         };

@@ -31,9 +31,6 @@ struct Goal {
 typedef struct Search {
         const FieldRange *ranges;
         size_t steps;
-        /* For warnings. It also heeds letter case, derived fields and that an nps is a whole number; expr_can_match() does not,
-         * because it would then refuse configurations that used to load. */
-        bool is_thorough;
         const Source *source; /* only its responses count; NULL: any response */
         Text folded_source_name;
 } Search;
@@ -51,23 +48,23 @@ static const FieldRange *range_of(const Search *s, const Node *clause)
         return clause->model ? &PROBABILITY : &s->ranges[clause->field];
 }
 
-static bool is_whole(const Search *s, const Node *clause)
+static bool is_whole(const Node *clause)
 {
-        return s->is_thorough && clause->field == FIELD_NPS;
+        return clause->field == FIELD_NPS;
 }
 
-static bool has_literal(const Search *s, const Node *clause, const Value *value)
+static bool has_literal(const Node *clause, const Value *value)
 {
-        if (!s->is_thorough || !clause->ignores_case)
+        if (!clause->ignores_case)
                 return literal_find(clause, value) != NULL;
         return text_is_among(value->text, clause->folded, clause->literal_count);
 }
 
 /* The clause's literal, as has_literal() compares it. */
-static Value literal_at(const Search *s, const Node *clause, size_t i)
+static Value literal_at(const Node *clause, size_t i)
 {
         Value literal = clause->literals[i];
-        if (s->is_thorough && clause->ignores_case)
+        if (clause->ignores_case)
                 literal.text = clause->folded[i];
         return literal;
 }
@@ -77,7 +74,7 @@ static bool is_off(const FieldRange *range, double number)
         return range->is_known && (number < range->min || number > range->max);
 }
 
-static bool fact_allows(const Search *s, const Premise *fact, const Value *value)
+static bool fact_allows(const Premise *fact, const Value *value)
 {
         const Node *clause = fact->clause;
         bool is_there = value->type != VALUE_UNKNOWN;
@@ -86,7 +83,7 @@ static bool fact_allows(const Search *s, const Premise *fact, const Value *value
         if (!is_there && clause->missing_is_empty)
                 return !fact->wanted;
         bool is_exact = clause->kind == NODE_COMPARED && clause->type != FIELD_TYPE_LIST;
-        return is_there && (!is_exact || has_literal(s, clause, value) == fact->wanted);
+        return is_there && (!is_exact || has_literal(clause, value) == fact->wanted);
 }
 
 /* Is there room in the newest fact's field for this value? */
@@ -95,10 +92,10 @@ static bool value_is_possible(const Search *s, const Premise *newest, Value valu
         const Node *clause = newest->clause;
         if (value.type == VALUE_NUMBER && (!isfinite(value.number) || is_off(range_of(s, clause), value.number)))
                 return false;
-        if (value.type == VALUE_NUMBER && is_whole(s, clause) && floor(value.number) < value.number)
+        if (value.type == VALUE_NUMBER && is_whole(clause) && floor(value.number) < value.number)
                 return false;
         for (const Premise *f = newest; f; f = f->before)
-                if (has_same_subject(f->clause, clause) && !fact_allows(s, f, &value))
+                if (has_same_subject(f->clause, clause) && !fact_allows(f, &value))
                         return false;
         return true;
 }
@@ -110,7 +107,7 @@ static bool number_is_possible(const Search *s, const Premise *newest, double nu
 
 static bool neighbour_is_possible(const Search *s, const Premise *newest, double number)
 {
-        if (is_whole(s, newest->clause))
+        if (is_whole(newest->clause))
                 return number_is_possible(s, newest, floor(number) + 1) || number_is_possible(s, newest, ceil(number) - 1);
         return number_is_possible(s, newest, nextafter(number, INFINITY)) ||
                number_is_possible(s, newest, nextafter(number, -INFINITY));
@@ -142,7 +139,7 @@ static bool fact_is_possible(Search *s, const Premise *newest)
                                                          [FIELD_TYPE_FLAG] = VALUE_FLAG,
                                                          [FIELD_TYPE_LIST] = VALUE_LIST };
         const Node *clause = newest->clause;
-        if (s->is_thorough && search_is_contradicted(newest))
+        if (search_is_contradicted(newest))
                 return false;
         if (s->source && clause->property == PROPERTY_SOURCE)
                 return value_is_possible(s, newest, (Value){ .type = VALUE_TEXT, .text = s->folded_source_name });
@@ -158,7 +155,7 @@ static bool fact_is_possible(Search *s, const Premise *newest)
                 return value_is_possible(s, newest, (Value){ .type = VALUE_FLAG, .flag = true });
         for (const Premise *f = newest; f; f = f->before)
                 for (size_t i = 0; has_same_subject(f->clause, clause) && i < f->clause->literal_count; i++) {
-                        const Value literal = literal_at(s, f->clause, i);
+                        const Value literal = literal_at(f->clause, i);
                         s->steps++;
                         if (value_is_possible(s, newest, literal) ||
                             (literal.type == VALUE_NUMBER && neighbour_is_possible(s, newest, literal.number)))
@@ -177,8 +174,6 @@ static bool goals_are_possible(Search *s, const Goal *goal, const Premise *facts
         const Node *node = goal->nodes[0];
         bool wanted = goal->wanted != node->is_negated;
         Goal rest = { goal->nodes + 1, goal->count - 1, goal->wanted, goal->rest };
-        if (node_is_derived(node) && !s->is_thorough)
-                return goals_are_possible(s, &rest, facts);
         if (node_is_clause(node)) {
                 Premise fact = { node, wanted, facts };
                 return fact_is_possible(s, &fact) && goals_are_possible(s, &rest, &fact);
@@ -199,9 +194,7 @@ bool expr_can_match(const Expr *expr, const FieldRange ranges[static FIELDS_MAX]
 
 bool expr_can_match_source(const Expr *expr, const FieldRange ranges[static FIELDS_MAX], const Source *source, Arena *scratch)
 {
-        Search search = {
-                .ranges = ranges, .is_thorough = true, .source = source, .folded_source_name = text_fold(scratch, source->name)
-        };
+        Search search = { .ranges = ranges, .source = source, .folded_source_name = text_fold(scratch, source->name) };
         return goals_are_possible(&search, &(Goal){ &expr->root, 1, true, NULL }, NULL);
 }
 
@@ -220,7 +213,7 @@ static const Node *tautology_find(Search *s, const Node *node, bool is_root)
 
 bool expr_is_always_true(const Expr *expr, const FieldRange ranges[static FIELDS_MAX], Text *ret_part)
 {
-        Search search = { .ranges = ranges, .is_thorough = true };
+        Search search = { .ranges = ranges };
         const Node *found = tautology_find(&search, expr->root, true);
         if (!found)
                 return false;
