@@ -253,11 +253,6 @@ int path_parse(Arena *arena, Text text, Path *ret, TextFault *reterr)
                                                                "key, as in customer.id") };
                         return -EINVAL;
                 }
-        return path_parse_literally(arena, text, ret, reterr);
-}
-
-int path_parse_literally(Arena *arena, Text text, Path *ret, TextFault *reterr)
-{
         _Static_assert(PATH_BYTES_MAX == 1024 && PATH_SEGMENTS_MAX == 32 && PATH_INDEX_MAX == 65535,
                        "the texts say so");
         PathReader p = { .arena = arena, .text = arena_text(arena, text) };

@@ -127,8 +127,6 @@ enum {
 
 /* 0, or -EINVAL with *reterr filled. The path is built in the arena. */
 int path_parse(Arena *arena, Text text, Path *ret, TextFault *reterr) MUST_CHECK;
-/* The same, but a start that looks like JSONPath or a JSON pointer is part of the first key. */
-int path_parse_literally(Arena *arena, Text text, Path *ret, TextFault *reterr) MUST_CHECK;
 /* Returns NULL if it is not there. Unless `embedded` is NULL, the path continues into strings that hold JSON. */
 const JsonValue *path_find(const Path *path, const JsonValue *root, EmbeddedJson *embedded);
 

@@ -362,21 +362,3 @@ def test_commands_that_earlier_releases_accepted_only_warn(env):
                   ("replay", "--to", "x", "--all")):
         assert run(*words)[::2] == (0, True), words
     assert run("replay", "--source", "survey", "--since", "x")[::2] == (64, False)
-
-
-def test_options_that_the_first_release_ignored_only_warn(env):
-    site, _ = restored(env, "3f9903bd", "sqlite")
-    assert site.daemon.stop() == 0
-    text = site.daemon.config.read_text()
-    for old, new in (("store = {", 'store = { postgresql = "host=127.0.0.1 port=1";'),
-                     ("kafka = {", 'kafka = { events = "responses"; acts = "responses";'),
-                     ("fields = {", 'settle = "1 hour"; settle_at_most = "1 minute"; complete = "exists nps"; fields = { phone = "$.phone";'),
-                     ('id = "response_id";', "")):
-        assert old in text
-        text = text.replace(old, new, 1)
-    site.daemon.config.write_text(text)
-    site.daemon.start(is_ready=False)
-    eventually(lambda: site.daemon.get("/healthz")[0] == 200 or site.daemon.process.poll(), "the daemon has started")
-    assert len(site.query("cases")) == CASES, site.daemon.log_tail()
-    for warning in "store.postgresql is ignored", "no actions are read", "no events are published", "updates are ignored", "its first key":
-        assert warning in env.logs()

@@ -1,9 +1,7 @@
 /* The main file: where answers come from, where state is kept, who operates it. */
-#include <errno.h>
 #include <sys/un.h>
 #include <sys/utsname.h>
 #include <syslog.h>
-#include <unistd.h>
 
 #include "config/kafka_access.h"
 #include "config/loader.h"
@@ -105,12 +103,10 @@ static void acts_read(Loader *l, const Setting *kafka)
         if (!topic.data)
                 return;
         for (size_t i = 0; i < COUNT_OF(WRITTEN); i++)
-                if (text_equal(topic, setting_text(kafka, WRITTEN[i]))) {
-                        setting_warning(l, setting_get(kafka, "acts"),
-                                        "kafka.acts %s is the same topic as kafka.%s, so no actions are read; use separate topics",
-                                        quoted(l, topic), WRITTEN[i]);
-                        return;
-                }
+                if (text_equal(topic, setting_text(kafka, WRITTEN[i])))
+                        setting_error(l, setting_get(kafka, "acts"),
+                                      "kafka.acts %s is the same topic as kafka.%s, so the daemon would consume its own output; use separate topics",
+                                      quoted(l, topic), WRITTEN[i]);
         Source *acts = arena_new_of(l->arena, Source);
         *acts = (Source){ .topic = topic, .start = START_EARLIEST };
         l->config->acts = acts;
@@ -229,13 +225,6 @@ static void store_read(Loader *l)
         l->config->dead_letter_bytes_max = setting_integer(store, "dead_letters");
         l->config->query_timeout = setting_span(store, "query_timeout");
         const Setting *sqlite = setting_get(store, "sqlite");
-        /* Only where that file exists: each further host would start a database of its own, and alert again. */
-        if (postgresql && sqlite && !sqlite->is_default &&
-            (access(loader_path(l, sqlite->text).data, F_OK) == 0 || errno == EACCES)) {
-                setting_warning(l, postgresql, "store.postgresql is ignored because store.sqlite is also set");
-                setting_child(store, "postgresql")->is_bad = true; /* -T does not print it */
-                postgresql = NULL;
-        }
         if (!postgresql) {
                 l->config->ballast_bytes = setting_integer(store, "ballast");
                 l->config->sqlite_path = sqlite ? loader_path(l, sqlite->text) : TEXT_NONE;

@@ -37,15 +37,12 @@ static void paths_read(Loader *l, const Setting *s, FieldPlace *place)
         Path *paths = arena_array(l->arena, Path, count + 1);
         TextFault fault;
         place->paths = paths;
-        for (size_t i = 0; i < count; i++) {
-                Path *path = &paths[place->path_count];
-                const bool is_usual = path_parse(l->arena, texts[i], path, &fault) == 0;
-                const bool is_read = is_usual || path_parse_literally(l->arena, texts[i], path, &(TextFault){ 0 }) == 0;
-                if (!is_usual)
-                        setting_report(l, is_read, s, "field %s: " TEXT_F "%s", quoted(l, s->name),
-                                       TEXT_ARG(fault.message), report_caret(l->scratch, texts[i], fault.offset));
-                place->path_count += is_read;
-        }
+        for (size_t i = 0; i < count; i++)
+                if (path_parse(l->arena, texts[i], &paths[place->path_count], &fault) == 0)
+                        place->path_count++;
+                else
+                        setting_error(l, s, "field %s: " TEXT_F "%s", quoted(l, s->name), TEXT_ARG(fault.message),
+                                      report_caret(l->scratch, texts[i], fault.offset));
         if (count == 0 && setting_get(s, "at"))
                 setting_error(l, s, "field %s: at is empty", quoted(l, s->name));
 }
@@ -332,16 +329,12 @@ static void topic_check(Loader *l, const Setting *group)
         if (text_equal(topic->text, l->config->kafka.dead_letters))
                 setting_error(l, topic, "topic %s is also used for kafka.dead_letters, so the daemon would consume its own output; use separate topics",
                               quoted(l, topic->text));
-        if (text_equal(topic->text, l->config->kafka.events)) {
-                setting_warning(l, topic, "topic %s is also used for kafka.events, so no events are published; use separate topics",
-                                quoted(l, topic->text));
-                l->config->kafka.events = TEXT_NONE;
-        }
-        if (l->config->acts && text_equal(topic->text, l->config->acts->topic)) {
-                setting_warning(l, topic, "topic %s is also used for kafka.acts, so no actions are read; use separate topics",
-                                quoted(l, topic->text));
-                l->config->acts = NULL;
-        }
+        if (text_equal(topic->text, l->config->kafka.events))
+                setting_error(l, topic, "topic %s is also used for kafka.events, so the daemon would consume its own output; use separate topics",
+                              quoted(l, topic->text));
+        if (l->config->acts && text_equal(topic->text, l->config->acts->topic))
+                setting_error(l, topic, "topic %s is also used for kafka.acts, which holds actions and not responses; use separate topics",
+                              quoted(l, topic->text));
         for (size_t i = 0; i < l->config->source_count; i++)
                 if (text_equal(l->config->sources[i].topic, topic->text))
                         setting_error(l, topic, "topic %s is already read by source %s", quoted(l, topic->text),
@@ -361,16 +354,12 @@ static void growth_read(Loader *l, const Setting *group, Source *source)
                 setting_warning(l, at_most, "settle_at_most has no effect without complete or settle");
         }
         source->updates = setting_span(group, "updates");
-        if (settle.us > longest.us) {
-                setting_warning(l, at_most, "settle_at_most is shorter than settle, so it overrides settle");
-                source->settle = longest;
-        }
-        if (source_grows_for(source).us > 0 && !setting_child(setting_child(group, "fields"), "id")) {
-                setting_warning(l, group,
-                                "complete, settle and updates are ignored, because they need the id field to "
-                                "recognise an updated response");
-                source->settle = source->settle_at_most = source->updates = SPAN_ZERO;
-        }
+        if (settle.us > longest.us)
+                setting_error(l, at_most, "settle_at_most must not be shorter than settle");
+        if (source_grows_for(source).us > 0 && !setting_child(setting_child(group, "fields"), "id"))
+                setting_error(l, group,
+                              "complete, settle and updates need the id field to recognise an updated response; map "
+                              "it, or remove them");
 }
 
 /* What the group does not say is as for all sources. */
@@ -424,7 +413,7 @@ static void source_read(Loader *l, const Setting *group, Source *ret)
         if (fault)
                 setting_error(l, zone, "time_zone: %s", fault);
         if (source_is_manual(ret->name))
-                setting_warning(l, group, "the name " MANUAL_SOURCE " is reserved for complaints that staff enter; rename the source");
+                setting_error(l, group, "the name " MANUAL_SOURCE " is reserved for complaints that staff enter; rename the source");
         topic_check(l, group);
         places_read(l, group, ret);
         const Setting *anonymous = setting_get(group, "anonymous");
@@ -474,7 +463,7 @@ void load_sources(Loader *l)
                            *ignore = condition_read(l, group, "ignore");
                 for (size_t i = 0; i < l->config->source_count && (complete || ignore); i++)
                         if (text_equal(sources[i].name, setting_text(group, "name"))) {
-                                sources[i].complete = sources[i].place_of[FIELD_ID] ? complete : NULL;
+                                sources[i].complete = complete;
                                 sources[i].ignore = ignore;
                                 sources[i].ignore_text = setting_text(group, "ignore");
                         }
