@@ -192,8 +192,8 @@ static Text filter_value_canonicalize(const Listing *l, FilterId id, Text value)
         return value;
 }
 
-/* Normalizes and validates the filter values, and fills the query. Empty values are ignored, because a form also
- * sends its empty fields. */
+/* Normalizes and validates the filter values, and fills the query. A page's empty values are ignored, because a
+ * form also sends its empty fields. In a script, an empty value is probably an unset variable. */
 static bool filters_read(Listing *l)
 {
         const Roster *roster = &l->view.config->roster;
@@ -202,9 +202,9 @@ static bool filters_read(Listing *l)
         unsigned chosen[FILTER_MAX];
         for (FilterId id = 0; id < FILTER_MAX; id++) {
                 const Text value = text_trim(values[id]);
-                if (values[id].data && value.len == 0)
-                        l->view.q->warning = arena_textf(l->view.q->arena, "warning: --%s is empty and was ignored",
-                                                         FILTER_KINDS[id].name);
+                if (values[id].data && value.len == 0 && l->view.q->interface != INTERFACE_PAGE)
+                        return request_fail(l->view.q, ERROR_USAGE, "--%s is empty; give a value, or leave it out",
+                                            FILTER_KINDS[id].name);
                 values[id] = value.len == 0 ? TEXT_NONE : filter_value_canonicalize(l, id, value);
                 if (value.len > VALUE_BYTES_MAX && id != FILTER_CUSTOMER)
                         return filter_reject(l, id, TEXT_NONE);
@@ -274,7 +274,7 @@ static bool filter_name_check_used_by_cases(const Listing *l, FilterId id, CaseF
                 return true;
         if (id != FILTER_OWNER || p->q->interface == INTERFACE_PAGE)
                 return filter_reject(l, id, TEXT_NONE);
-        /* Scripts and API clients expect an empty list for an unknown owner, so only warn. */
+        /* For a script or an API client, a person without cases and an unknown one both give an empty list. */
         p->q->warning =
                 arena_textf(p->q->arena, "warning: nobody in people.csv or groups.csv has the ID \"" TEXT_F "\"",
                             TEXT_ARG(only_by_name.owner));

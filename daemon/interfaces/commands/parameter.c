@@ -63,7 +63,7 @@ void *arguments_find(const Request *q, ParameterType type)
         return NULL;
 }
 
-static bool argument_is_given(const Request *q, const Parameter *p)
+bool argument_is_given(const Request *q, const Parameter *p)
 {
         static const char zero[sizeof(Text) + sizeof(OptionalInteger)];
         return memcmp(arguments_value(q, p), zero, p->size) != 0;
@@ -171,14 +171,6 @@ bool choices_have(const char *choices, Text word)
 {
         for (Text rest = text_from(choices), choice; text_split(&rest, '|', &choice);)
                 if (text_equal(choice, word))
-                        return true;
-        return false;
-}
-
-bool arguments_have_any(const Request *q, const char *members)
-{
-        for (const Parameter *p = q->command->parameters; p->member; p++)
-                if (choices_have(members, text_from(p->member)) && argument_is_given(q, p))
                         return true;
         return false;
 }

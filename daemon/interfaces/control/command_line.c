@@ -20,24 +20,8 @@ static bool extra_argument_reject(Request *q, Text word)
                                            text_starts(word, TEXT("-")) ? "" : "; a value with spaces needs quotes"));
 }
 
-/* Sets an option. If the value is invalid but the option has .unused_with, the error is deferred: *unused points to
- * the option, and q->warning holds the message. */
-static bool option_set_or_defer_error(Request *q, const Parameter *p, Text value, const Parameter **unused)
-{
-        if (arguments_set(q, p, value) || !p->unused_with)
-                return q->error == 0;
-        memset(arguments_value(q, p), 0, p->size);
-        *unused = p;
-        q->warning = q->reason;
-        q->reason = TEXT_NONE;
-        q->error = ERROR_NONE;
-        return true;
-}
-
-/* Parses "--name VALUE", "--name=VALUE" or "--flag" at words[*at], and advances *at to a separate value. Sets
- * *repeated to the name of an option that was already given. */
-static bool option_read(Request *q, const Text *words, size_t count, size_t *at, const Parameter **unused,
-                        Text *repeated)
+/* Parses "--name VALUE", "--name=VALUE" or "--flag" at words[*at], and advances *at to a separate value. */
+static bool option_read(Request *q, const Text *words, size_t count, size_t *at)
 {
         Text name = TEXT(""), value = text_from_offset(words[*at], words[*at].data[1] == '-' ? 2 : 1);
         (void)text_split(&value, '=', &name);
@@ -47,11 +31,12 @@ static bool option_read(Request *q, const Text *words, size_t count, size_t *at,
         if (parameter_is_flag(p) && value.data)
                 return request_misused(q,
                                        arena_textf(q->arena, "option \"--" TEXT_F "\" takes no value", TEXT_ARG(name)));
-        if (!parameter_is_flag(p) && p->type != PARAMETER_LIST && arguments_have_any(q, p->member))
-                *repeated = name;
+        if (!parameter_is_flag(p) && p->type != PARAMETER_LIST && argument_is_given(q, p))
+                return request_misused(q, arena_textf(q->arena, "option \"--" TEXT_F "\" was given more than once",
+                                                      TEXT_ARG(name)));
         if (parameter_is_flag(p) || value.data)
-                return option_set_or_defer_error(q, p, value, unused);
-        return ++*at < count ? option_set_or_defer_error(q, p, words[*at], unused)
+                return arguments_set(q, p, value);
+        return ++*at < count ? arguments_set(q, p, words[*at])
                              : request_misused(q, arena_textf(q->arena, "option \"--" TEXT_F "\" needs a value",
                                                               TEXT_ARG(name)));
 }
@@ -65,29 +50,18 @@ bool command_line_read(Request *q, const Text *words, size_t count)
         if (!c)
                 return request_fail(q, ERROR_USAGE, "%s", help_unknown(first, q->arena).data);
         (void)arguments_begin(q, c);
-        const Parameter *operand = c->parameters, *unused = NULL;
-        Text repeated = TEXT_NONE;
+        const Parameter *operand = c->parameters;
         for (size_t i = sub ? 2 : 1; i < count && !q->error; i++) {
                 while (operand->member && !operand->is_operand)
                         operand++;
                 const bool is_short = words[i].len == 2 && words[i].data[0] == '-' &&
                                       arguments_option(q, text_from_offset(words[i], 1));
                 if (is_short || text_starts(words[i], TEXT("--")))
-                        (void)option_read(q, words, count, &i, &unused, &repeated);
+                        (void)option_read(q, words, count, &i);
                 else
                         (void)(operand->member ? arguments_set(q, operand++, words[i])
                                                : extra_argument_reject(q, words[i]));
         }
-        const Text fault = q->warning;
-        q->warning = TEXT_NONE;
-        if (unused && !q->error && !arguments_have_any(q, unused->unused_with))
-                return request_fail(q, ERROR_USAGE, TEXT_F, TEXT_ARG(fault));
-        if (unused && !q->error)
-                q->warning = arena_join(q->arena, TEXT("warning: "), fault, TEXT("; it is ignored"));
-        else if (repeated.data && !q->error)
-                q->warning =
-                        arena_textf(q->arena, "warning: --" TEXT_F " was given more than once; the first value is used",
-                                    TEXT_ARG(repeated));
         return q->error == 0;
 }
 

@@ -298,14 +298,27 @@ static int daemon_exchange(const ClientOptions *o, const Words *words, Arena *ar
         return EX_UNAVAILABLE;
 }
 
+/* Returns the words with `option`, such as "--skip=500", in place of any option of the same name. */
+static Words words_with_option(const Words *given, Text option, Arena *arena)
+{
+        const Text name = { option.data, strcspn(option.data, "=") };
+        Words words = { arena_array(arena, Text, given->count + 1), 0, given->q };
+        for (size_t i = 0; i < given->count; i++) {
+                if (text_equal(given->list[i], name))
+                        i++; /* The next word is its value. */
+                else if (!text_starts(given->list[i], (Text){ option.data, name.len + 1 }))
+                        words.list[words.count++] = given->list[i];
+        }
+        words.list[words.count++] = option;
+        return words;
+}
+
 /* `cases --csv` arrives in pieces, each of which names the option that fetches the next. */
 static int cases_export(const ClientOptions *o, const Words *given, Arena *arena)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 20);
-        Words rest = { arena_array(arena, Text, given->count + 1), given->count + 1, given->q };
-        memcpy(rest.list + 1, given->list, given->count * sizeof(Text));
-        rest.list[0] = given->list[0];
-        for (const Words *words = given; rest.list[1].data && !ferror(stdout); words = &rest) {
+        Words rest;
+        for (const Words *words = given; !ferror(stdout); words = &rest) {
                 Text answer;
                 const JsonValue *root = NULL;
                 arena_reset(scratch);
@@ -320,7 +333,10 @@ static int cases_export(const ClientOptions *o, const Words *given, Arena *arena
                 if (words == given)
                         warning_print(root, scratch);
                 printf(TEXT_F TEXT_F, TEXT_ARG(header), TEXT_ARG(rows));
-                rest.list[1] = arena_text(arena, json_text(json_get(piece, TEXT("next")))); /* the first option wins */
+                const Text next = json_text(json_get(piece, TEXT("next")));
+                if (!next.data)
+                        break;
+                rest = words_with_option(given, arena_text(arena, next), arena);
         }
         return 0;
 }

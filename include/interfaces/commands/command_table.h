@@ -18,8 +18,6 @@
  * A .view names a template in daemon/interfaces/commands/views.h; without one, closedloopctl prints JSON. */
 #pragma once
 
-/* Marks the options of `replay` that apply only when Kafka is read again, not to dead letters. */
-#define KAFKA_ONLY .unused_with = "number|reason|all"
 #define ARG_CASE ARG(CASE, number, "NUMBER", OPERAND, REQUIRED)
 #define ARG_BY ARG(ACTOR, by, "PERSON", .about = "the person who did it; default: the token's owner or the " \
                                                  "administrator")
@@ -58,7 +56,7 @@
         ARG(TEXT, customer, "WHO", EXPECTED, .about = "a customer ID or email address; a name or phone number lists " \
                                                       "the matching IDs") \
         ARG(NUMBER, number, "NUMBER", OR, EXPECTED, .name = "case", .about = "the customer of this case, even one without an ID") \
-        ARG(FLAG, exact, .unused_with = "case", .about = "treat WHO as a customer ID, even if it matches something " \
+        ARG(FLAG, exact, .about = "treat WHO as a customer ID, even if it matches something " \
                                                          "else")
 #define ARG_PLANNED \
         ARG(TEXT, at, "TIME", REQUIRED, .missing = "is required: give the time", .about = "a time in the person's time zone, or a duration such as 90m") ARG_BY ARG_NOTE
@@ -241,7 +239,7 @@
           ARG(TEXT, who, "WHO", OPERAND, EXPECTED, .about = "a case number, name, email address, phone number, customer ID or response ID") \
           ARG_LIMIT ARG_SKIP ARG(TEXT, response, "ID", OR, EXPECTED, .about = "only the survey response with this ID") \
           ARG(TEXT, customer, "ID", OR, EXPECTED, .about = "a customer, even if the ID looks like a case number") \
-          ARG(SINCE, since, "TIME", .unused_with = "who", .about = "how far back to search Kafka: a time, or a " \
+          ARG(SINCE, since, "TIME", .about = "how far back to search Kafka: a time, or a " \
                                                                    "duration such as 2d; default: 7d"), \
           "explain why a customer has not been called. WHO is a case number, name, email address, phone number or ID. " \
           "A case is shown with every rule and route that was tried", .view = WHY, .example = "\"Marta Reis\" --since 30d") \
@@ -396,10 +394,10 @@
           ARG(FLAG, all, NULL, OR, EXPECTED, .about = "all dead letters") \
           ARG(TEXT, source, "NAME", OR, EXPECTED, .about = "read this source's topic again") \
           ARG(TEXT, topic, "TOPIC", OR, EXPECTED, .about = "read this topic again") \
-          ARG(SINCE, since, "TIME", KAFKA_ONLY, .about = "start at this time, or go back a duration such as 2d") \
-          ARG(OFFSET, partition, "NUMBER", KAFKA_ONLY, .max = INT32_MAX, .about = "only this partition") \
-          ARG(OFFSET, from, "OFFSET", KAFKA_ONLY, .about = "the first offset") \
-          ARG(OFFSET, to, "OFFSET", KAFKA_ONLY, .about = "stop before this offset"), \
+          ARG(SINCE, since, "TIME", .about = "start at this time, or go back a duration such as 2d") \
+          ARG(OFFSET, partition, "NUMBER", .max = INT32_MAX, .about = "only this partition") \
+          ARG(OFFSET, from, "OFFSET", .about = "the first offset") \
+          ARG(OFFSET, to, "OFFSET", .about = "stop before this offset"), \
           "process dead letters or Kafka records again", .view = REPLAY, .progress = "Replaying", \
           .example = "--source survey --since 2d") \
         X(AUDIT, "audit", OPERATIONS, CLI, ADMINISTER, TASK, command_audit, AuditArgs, \

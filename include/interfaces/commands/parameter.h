@@ -46,9 +46,6 @@ typedef struct Parameter {
         /* The error text after the option's name when a required option is missing; NULL gives "is required". */
         const char *missing;
         const char *about;           /* The description for help, the man page and OpenAPI. */
-        /* Members, as "a|b", that make this option unused. If one of them is given, an invalid value is only a
-         * warning. */
-        const char *unused_with;
         int64_t max;                 /* The largest allowed number; 0 means no limit. */
         unsigned excluded;           /* The Interface bits of the interfaces that may not set it. */
         bool is_operand, is_required, is_expected, is_alternative;
@@ -109,8 +106,7 @@ void *arguments_find(const Request *q, ParameterType type);
 bool arguments_set(Request *q, const Parameter *p, Text value);
 /* Calls arguments_set() for the parameter whose member is at this address. Ignores an empty value. */
 bool arguments_parse(Request *q, const void *member, Text value);
-/* Returns whether any of the arguments in `members`, a list of the form "a|b", was given. */
-bool arguments_have_any(const Request *q, const char *members);
+bool argument_is_given(const Request *q, const Parameter *p);
 bool arguments_check(Request *q);        /* Checks that required arguments are present and that choices are valid. */
 /* Fails the request unless every text argument is UTF-8 of at most REQUEST_TEXT_BYTES_MAX bytes. */
 bool arguments_are_storable(Request *q);

@@ -347,18 +347,3 @@ def test_the_alarm_of_0_7_0_about_three_decimals_ends(env, database, schema, oth
         INSERT INTO {schema}.problem_log (name, subject, item, kind, detail, level) VALUES ('score_unreadable', 'survey', '', 'source', '{detail}', 0);""")
     assert site.daemon.stop() == 0
     assert re.findall("'(score_unreadable)'", database_dump(site, env.database)) == problems
-
-
-def test_commands_that_earlier_releases_accepted_only_warn(env):
-    site, _ = restored(env, "445de42b", "sqlite")
-
-    def run(*words):
-        done = subprocess.run([CTL, "-s", site.daemon.socket, *words], capture_output=True, text=True, check=False)
-        return done.returncode, done.stdout, "warning" in done.stderr
-
-    assert run("--json", "cases", "--owner", "nobody") == (0, "[]\n", True)
-    assert run("cases", "--owner", "ana")[::2] == (0, False)
-    for words in (("cases", "--owner", "nobody", "--csv"), ("cases", "--customer", ""), ("why", "5", "--since", ""),
-                  ("replay", "--to", "x", "--all")):
-        assert run(*words)[::2] == (0, True), words
-    assert run("replay", "--source", "survey", "--since", "x")[::2] == (64, False)

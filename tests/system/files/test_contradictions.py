@@ -167,7 +167,7 @@ def test_a_column_with_the_missing_scores_is_named(env: Env) -> None:
     for result in ctl("assess", file, "--score", "Recommend"), initialised(file, "--score", "Recommend")[0]:
         assert "only have a score in “Empfehlung”" in "".join(result["warnings"])
     done = run(CTL, "assess", file, "--score", "Recommend", "--score", "Empfehlung")
-    assert done.returncode == 0 and "--score was given more than once" in done.stderr and "of 70 responses" in done.stdout
+    assert done.returncode == 64 and '"--score" was given more than once' in done.stderr
 
 
 def test_dates_with_day_and_month_swapped_are_noticed(env: Env) -> None:

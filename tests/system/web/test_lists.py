@@ -93,6 +93,20 @@ def test_a_bad_filter_is_named(env: Env) -> None:
         assert error.code == 64 and "open, waiting, overdue" in str(error)
 
 
+def test_a_doubtful_option_is_a_usage_error(env: Env) -> None:
+    company = Company(env).start()
+
+    def run(*words: str) -> subprocess.CompletedProcess:
+        return subprocess.run([CTL, "-s", company.daemon.socket, *words], capture_output=True, text=True, check=False)
+
+    for words, reason in ((("cases", "--customer", ""), "--customer is empty"), (("why", "5", "--since", ""), "--since takes a time"),
+                          (("replay", "--to", "x", "--all"), "--to takes a number"),
+                          (("cases", "--owner", "ana", "--owner=ben"), '"--owner" was given more than once')):
+        assert (done := run(*words)).returncode == 64 and reason in done.stderr, done
+    done = run("--json", "cases", "--owner", "nobody")
+    assert (done.returncode, done.stdout) == (0, "[]\n") and "nobody" in done.stderr
+
+
 def test_the_board_lists_the_earliest_deadlines_and_its_counts_lead_to_their_cases(env: Env) -> None:
     company = Company(env).start(*(complaint(f"Client {age}", ("ana", "ben", "dan")[age % 3], hours_ago=age + .5) for age in range(90)))
     board = company.page("joe", "board")
@@ -166,7 +180,7 @@ def test_a_personal_api_token_sees_only_its_cases_and_ends_when_the_person_leave
     company.start(complaint(JOSE, "ana"), complaint(TOM, "dan"))
     company.ctl("close", 1, "--outcome", "declined")
     assert [case["number"] for case in api.ask("cases?search=nobody").said] == [1]
-    assert [api.ask(f"cases?search=nobody&{query}").status for query in ("owner=dan", "owner=", "for=ines", "csv=true")] == [403, 200, 422, 422]
+    assert [api.ask(f"cases?search=nobody&{query}").status for query in ("owner=dan", "owner=", "for=ines", "csv=true")] == [403, 422, 422, 422]
     company.people["ana"]["until"] = day(-2)
     company.files["territories.csv"][0]["owner"] = "ben"
     company.main["routes"] = company.main["routes"][1:]
@@ -229,6 +243,8 @@ def test_a_long_export_is_streamed_whole_and_survives_clients_that_leave(env: En
     assert download.headers["transfer-encoding"] == "chunked" and len(spreadsheet(download.body)) == count
     for order in ("newest", "urgent"):
         assert sorted(int(row["Case"]) for row in spreadsheet(company.output("cases", "--csv", "--sort", order))) == list(range(1, count + 1))
+    for option in ("--before", str(count)), ("--skip", "1"), ("--skip=1",):
+        assert sorted(int(row["Case"]) for row in spreadsheet(company.output("cases", "--csv", *option))) == list(range(1, count)), option
     url = urlsplit(download.url)
     clients = [env.cleanup.enter_context(socket.create_connection((url.hostname, url.port), timeout=60)) for _ in range(3)]
     for client, method in zip(clients, ("HEAD", "GET", "GET"), strict=True):
