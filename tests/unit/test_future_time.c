@@ -6,20 +6,19 @@ static const ZoneChange CHANGES[] = { { { INT64_MIN }, 3600 } };
 static const Zone PARIS = { TEXT("Europe/Paris"), CHANGES, COUNT_OF(CHANGES) };
 static const WallTime NOW = { INT64_C(1795158000000000) }; /* Friday 2026-11-20, 08:00 in Paris */
 
-/* The local time, followed by "day" and "warns" where they apply. */
+/* The local time, followed by "day" if it is one. */
 static Text meaning(const char *text, TimeContext context)
 {
         FutureTime t;
         if (future_time_read(text_from(text), &context, arena, &t))
                 return TEXT("refused");
         const Civil c = zone_local(&PARIS, t.at);
-        return arena_textf(arena, "%02d-%02d %02d:%02d%s%s", c.month, c.day, c.hour, c.minute, t.is_day ? " day" : "",
-                           t.warning.data ? " warns" : "");
+        return arena_textf(arena, "%02d-%02d %02d:%02d%s", c.month, c.day, c.hour, c.minute, t.is_day ? " day" : "");
 }
 
-static void only_a_bare_number_of_hours_depends_on_the_command(void **state UNUSED)
+static void a_bare_number_of_hours_is_refused(void **state UNUSED)
 {
-        static const char *const cases[][3] = {
+        static const char *const cases[][2] = {
                 { "2d", "11-22 08:00" },
                 { "2 hours", "11-20 10:00" },
                 { "in 2h", "11-20 10:00" },
@@ -28,10 +27,10 @@ static void only_a_bare_number_of_hours_depends_on_the_command(void **state UNUS
                 { "1h30m", "11-20 09:30" },
                 { "in 1h30", "11-20 09:30" },
                 { "48h", "11-22 08:00" },
-                { "2h", "11-21 02:00 warns", "11-20 10:00 warns" },
-                { "2 hrs", "11-21 02:00 warns", "11-20 10:00 warns" },
-                { "14h", "11-20 14:00 warns", "11-20 22:00 warns" },
-                { "14h30", "11-20 14:30 warns" },
+                { "2h", "refused" },
+                { "2 hrs", "refused" },
+                { "14h", "refused" },
+                { "14h30", "refused" },
                 { "Mon 14h30", "11-23 14:30" },
                 { "tomorrow 9h", "11-21 09:00" },
                 { "02:00", "11-21 02:00" },
@@ -54,11 +53,8 @@ static void only_a_bare_number_of_hours_depends_on_the_command(void **state UNUS
                 { "99999999999d", "refused" },
                 { "", "refused" },
         };
-        for (size_t i = 0; i < COUNT_OF(cases); i++) {
+        for (size_t i = 0; i < COUNT_OF(cases); i++)
                 assert_text(meaning(cases[i][0], (TimeContext){ &PARIS, NOW }), cases[i][1]);
-                assert_text(meaning(cases[i][0], (TimeContext){ &PARIS, NOW, .prefers_span = true }),
-                            cases[i][2] ?: cases[i][1]);
-        }
 }
 
 static void an_end_on_a_weekday_follows_its_start(void **state UNUSED)
@@ -73,7 +69,7 @@ static void an_end_on_a_weekday_follows_its_start(void **state UNUSED)
 int main(void)
 {
         const struct CMUnitTest tests[] = {
-                cmocka_unit_test(only_a_bare_number_of_hours_depends_on_the_command),
+                cmocka_unit_test(a_bare_number_of_hours_is_refused),
                 cmocka_unit_test(an_end_on_a_weekday_follows_its_start),
         };
         return cmocka_run_group_tests_name("future_time", tests, make_arena, free_arena);

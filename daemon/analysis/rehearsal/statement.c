@@ -228,8 +228,6 @@ static WallTime future_of(World *w, Text text)
                 const Moment m = moment_of(w, text);
                 return moment_instant(w, &m);
         }
-        if (t.warning.data) /* no release has accepted it here */
-                misspelt(w, "expected an unambiguous time: " TEXT_F, TEXT_ARG(t.warning));
         return t.at;
 }
 

@@ -2,6 +2,7 @@
 
 #include "base/notice.h"
 #include "store/id.h"
+#include "values/number.h"
 
 static const JsonLimits BODY_LIMITS = { 64 * 1024, 4 };
 
@@ -27,6 +28,8 @@ static bool argument_set_from_json(Request *q, Text key, const JsonValue *value)
                         return request_fail(q, ERROR_USAGE, TEXT_F " must be true or false", TEXT_ARG(key));
                 return !json_is_true(value) || arguments_set(q, p, TEXT(""));
         }
+        if (p->type == PARAMETER_AMOUNT && json_number(value, &real))
+                return arguments_set(q, p, amount_argument(real, q->arena));
         if (json_integer(value, &integer))
                 json_put_integer(&w, integer);
         else if (json_number(value, &real))

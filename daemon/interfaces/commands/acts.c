@@ -37,28 +37,11 @@ static void done_write(JsonWriter *w, const Act *act)
         json_object(w, J_INTEGER("event", act->stands), J_TEXT("caller", act->stands_by));
 }
 
-/* "1.200" stays 1.2 here, because scripts may rely on it. The page reads it as 1200. */
-static Text amount_warning(Request *q, const Act *act)
-{
-        Text written = ((const ActionArgs *)q->arguments)->amount;
-        Number n;
-        if (!number_parse(written, &n) || n.decimal == n.grouped)
-                return TEXT_NONE;
-        return arena_textf(q->arena, "the amount \"" TEXT_F "\" was read as %.15g, not as %.15g", TEXT_ARG(written),
-                           act->amount, act->amount == n.decimal ? n.grouped : n.decimal);
-}
-
 static void warning_write(Request *q, const Act *act)
 {
-        const Text parts[] = { act->is_done ? act_warnings(act, NULL, q->arena) : TEXT_NONE, amount_warning(q, act),
-                               q->warning };
-        Buffer b = buffer_in(q->arena);
-        for (size_t i = 0; i < COUNT_OF(parts); i++)
-                if (parts[i].data)
-                        buffer_putf(&b, "%s" TEXT_F, b.len > 0 ? "; " : "", TEXT_ARG(parts[i]));
-        q->warning = TEXT_NONE;
-        if (b.len > 0)
-                json_field_text(&q->json, "warning", buffer_text(&b));
+        const Text warnings = act->is_done ? act_warnings(act, NULL, q->arena) : TEXT_NONE;
+        if (warnings.len > 0)
+                json_field_text(&q->json, "warning", warnings);
 }
 
 static void act_answer(void *userdata, Act *act)
@@ -101,6 +84,20 @@ static bool past_read(Request *q, Text at, const TimeContext *context, FutureTim
                             TEXT_ARG(at));
 }
 
+static bool amount_read(Request *q, Text written, double *ret)
+{
+        Number n;
+        if (!number_parse(written, &n))
+                return text_number(written, ret) ||
+                       request_fail(q, ERROR_USAGE, "--amount takes a number, not \"" TEXT_F "\"", TEXT_ARG(written));
+        if (n.decimal != n.grouped)
+                return request_fail(q, ERROR_USAGE,
+                                    "--amount \"" TEXT_F "\" is ambiguous; write %.15g without a separator, or %.4f",
+                                    TEXT_ARG(written), n.grouped, n.decimal);
+        *ret = n.grouped;
+        return true;
+}
+
 /* In the time zone of whoever acts. */
 static bool take_time(Request *q, const char *option, Text at, bool is_ahead, WallTime *ret)
 {
@@ -116,7 +113,6 @@ static bool take_time(Request *q, const char *option, Text at, bool is_ahead, Wa
                         *ret = t.at;
                         return true;
                 }
-                q->warning = TEXT_NONE;
                 (void)request_fail(q, ERROR_USAGE, "--%s \"" TEXT_F "\" %s", option, TEXT_ARG(at),
                                    t.is_day ? "needs a time of day, such as \"Fri 15:10\""
                                             : "needs a time zone: use --by with a person in people.csv, or write "
@@ -168,8 +164,7 @@ static bool act_fill(Request *q, const ActionArgs *a, Act *act)
         must(!a->outcome.data || outcome_parse(a->outcome, &act->outcome));
         return take_time(q, "at", a->at, is_plan, is_plan ? &act->due : &act->at) &&
                take_time(q, "due", a->due, true, &act->due) &&
-               (!a->amount.data || text_number(a->amount, &act->amount) || amount_parse(a->amount, &act->amount) ||
-                request_fail(q, ERROR_USAGE, "--amount takes a number, not \"" TEXT_F "\"", TEXT_ARG(a->amount)));
+               (!a->amount.data || amount_read(q, a->amount, &act->amount));
 }
 
 bool command_action(Request *q, const ActionArgs *a)

@@ -56,7 +56,7 @@ static bool due_day_parse(const PageView *p, Text written, int64_t *day)
                 return true;
         const char *fault = future_time_read(written, &(TimeContext){ p->config->zone, p->now }, p->q->arena, &t);
         *day = t.day;
-        return day_check(p, "due", written, !fault && !t.warning.data, *day);
+        return day_check(p, "due", written, !fault, *day);
 }
 
 static bool done_day_parse(const PageView *p, Text written, int64_t *day)

@@ -142,8 +142,6 @@ bool request_time_read(Request *q, const char *option, Text value, const TimeCon
         const char *fault = future_time_read(value, context, q->arena, ret);
         if (fault)
                 return request_fail(q, ERROR_USAGE, "--%s \"" TEXT_F "\" %s", option, TEXT_ARG(value), fault);
-        if (ret->warning.data)
-                q->warning = arena_join(q->arena, q->warning, q->warning.data ? TEXT("; ") : TEXT(""), ret->warning);
         return true;
 }
 

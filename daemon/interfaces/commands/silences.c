@@ -20,7 +20,7 @@ static int silence_write(Request *q, Session *session, const Silence *s)
 static bool take_end(Request *q, const Config *config, Text author, Text until, WallTime now, WallTime *ret)
 {
         const Person *by = roster_person(&config->roster, author, now);
-        const TimeContext context = { by ? by->zone : config->zone, now, .prefers_span = true };
+        const TimeContext context = { by ? by->zone : config->zone, now };
         FutureTime t = { 0 };
         if (until.data && !request_time_read(q, "until", until, &context, &t))
                 return false;

@@ -112,7 +112,7 @@ static void close_arguments_fill(Visit *v, ActionArgs *a, Text outcome)
         a->cause = form_field_read_and_validate(v, "cause", NULL);
         a->amount = form_field_read_and_validate(v, "amount", NULL);
         if (a->amount.data && amount_parse(a->amount, &amount))
-                a->amount = number_written(amount, v->request->arena);
+                a->amount = amount_argument(amount, v->request->arena);
         else if (a->amount.data)
                 visit_field_error_add(v, "amount", PHRASE("Enter the amount as a number"));
         if (v->actions[v->action_count - 1].command->id == COMMAND_AMEND)

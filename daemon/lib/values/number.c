@@ -116,6 +116,11 @@ bool amount_parse(Text text, double *ret)
         return true;
 }
 
+Text amount_argument(double amount, Arena *arena)
+{
+        return arena_textf(arena, "%.16e", amount);
+}
+
 /* ---- Scores ---- */
 
 static bool stars_read(Text text, double scale_max, double *ret)

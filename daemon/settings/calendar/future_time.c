@@ -22,14 +22,12 @@ static bool span_parse(Text text, Span *ret)
         return true;
 }
 
-static Text ambiguity_text(Text text, bool is_span, Civil clock, Arena *arena)
+static const char *ambiguity_text(Text text, Civil clock, Arena *arena)
 {
-        return arena_textf(
-                arena,
-                "\"" TEXT_F
-                "\" is ambiguous and was read as a %s. Write \"%02d:%02d\" for a time of day, or \"in " TEXT_F
-                "\" for a duration",
-                TEXT_ARG(text), is_span ? "duration" : "time of day", clock.hour, clock.minute, TEXT_ARG(text));
+        return arena_textf(arena,
+                           "is ambiguous; write \"%02d:%02d\" for a time of day, or \"in " TEXT_F "\" for a duration",
+                           clock.hour, clock.minute, TEXT_ARG(text))
+                .data;
 }
 
 static const char *day_read(Text text, const Zone *zone, WallTime since, Arena *arena, FutureTime *ret)
@@ -81,10 +79,9 @@ const char *future_time_read(Text text, const TimeContext *context, Arena *arena
                 return dated.data ? future_time_read(dated, context, arena, ret)
                                   : day_read(plain, zone, since, arena, ret);
         }
-        FutureTime t = { .is_span = !may_be_time || (context->prefers_span && span_parse(lower, &span)) };
         if (may_be_span && may_be_time)
-                t.warning = ambiguity_text(plain, t.is_span, zone_local(zone, at), arena);
-        t.at = t.is_span ? wall_add(context->now, span) : at;
+                return ambiguity_text(plain, zone_local(zone, at), arena);
+        FutureTime t = { .at = may_be_span ? wall_add(context->now, span) : at, .is_span = may_be_span };
         t.day = zone_day(zone, t.at);
         if (datetime_parse(plain, DATE_ORDER_UNKNOWN, &written)) {
                 date_fix_open_end(&written);

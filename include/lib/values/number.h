@@ -17,6 +17,9 @@ bool number_parse(Text text, Number *ret);
 /* Parses an amount of money. An ambiguous separator groups thousands: "1.200" is 1200. */
 bool amount_parse(Text text, double *ret);
 
+/* Writes an amount as the argument of a command. The exponent keeps 12.345 from looking like grouped thousands. */
+Text amount_argument(double amount, Arena *arena);
+
 /* Parses a score, which may have a label: "0 - Not at all likely", "Very poor (1)", "2 stars", "★★☆☆☆". "2/10" and
  * "2 out of 10" are accepted only if scale_max is 10. Returns false for ranges, and for sentences that merely
  * contain a number. */

@@ -2,8 +2,8 @@
  *     a span from now    "2d", "2 hours", "90m", "in 2h"
  *     a time             "15:00", "Fri 3pm", "Fri 14h30", "2026-11-20 15:10", "2026-11-20T15:10:00+01:00"
  *     a day              "Friday", "tomorrow", "2026-11-20"
- * "2h" and "1h30" on their own are spans in English, and times of day in French and Portuguese. For compatibility
- * they are accepted with a warning, as a time of day unless prefers_span is set. */
+ * "2h" and "1h30" on their own are spans in English, and times of day in French and Portuguese.
+ * They are refused as ambiguous. */
 #pragma once
 
 #include "base/arena.h"
@@ -12,8 +12,7 @@
 typedef struct TimeContext {
         const Zone *zone;
         WallTime now;
-        WallTime after;    /* "Fri" and "15:00" mean the next such time after this one; if unset, after now. */
-        bool prefers_span; /* Read the ambiguous "2h" as a span, not as a time of day. */
+        WallTime after; /* "Fri" and "15:00" mean the next such time after this one; if unset, after now. */
 } TimeContext;
 
 typedef struct FutureTime {
@@ -21,7 +20,6 @@ typedef struct FutureTime {
         int64_t day; /* The day as written, or else the day of `at` in the context's zone. */
         bool is_day, is_weekday, is_span;
         bool has_offset;
-        Text warning; /* A warning that the text is ambiguous; absent if it is not. */
 } FutureTime;
 
 /* Returns NULL on success, or an error that is worded to follow the quoted text: "is ambiguous; ...". */

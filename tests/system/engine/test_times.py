@@ -23,9 +23,9 @@ def test_commands_agree_on_spans_and_warn_of_a_bare_hour(env: Env):
         if command.startswith("commit"):
             company.ctl("kept", 1, "--by", "ana")
         done = subprocess.run([CTL, "-s", company.daemon.socket, *command.split(), f"{hour}h"], capture_output=True, text=True,
-                              check=True, env={"TZ": "UTC"})
-        assert f'Write "{hour:02}:00" for a time of day, or "in {hour}h" for a duration' in done.stderr, done
-        assert "read as a duration" in done.stderr if command.startswith("silence") else f" {hour:02}:00+00:00" in done.stdout, done
+                              check=False, env={"TZ": "UTC"})
+        assert done.returncode == 64, done
+        assert f'write "{hour:02}:00" for a time of day, or "in {hour}h" for a duration' in done.stderr, done
 
     repeated = ("commit", 1, "--by", "ana", "--what", "Voucher", "--due", "2d", "--key", "k")
     first, again = company.ctl(*repeated), company.ctl(*repeated)

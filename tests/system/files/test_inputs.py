@@ -359,11 +359,14 @@ def test_values_typed_on_pages(env: Env) -> None:
 def test_values_typed_on_the_command_line(env: Env) -> None:
     company = Company(env)
     company.send([{}, {}])
-    for number, given, stored in ((1, steps(36), 1.2), (2, steps(37), 1200.5)):
+    for number in 1, 2:
         company.daemon.ctl("contact", number, "--by", "Ben Okoye")
-        done = company.command("close", number, "--by", "BEN", "--outcome", "recovered", "--amount", given["amount"])
+    for ambiguous in steps(36)["amount"], "1,200":
+        done = company.command("close", 1, "--by", "BEN", "--outcome", "recovered", "--amount", ambiguous)
+        assert done.returncode == 64 and "write 1200 without a separator, or 1.2000" in done.stderr, done
+    for number, typed, stored in (1, "1.2000", 1.2), (2, steps(37)["amount"], 1200.5):
+        done = company.command("close", number, "--by", "BEN", "--outcome", "recovered", "--amount", typed)
         assert f'"amount": {stored}' in company.case(number), done
-        assert ("was read as 1.2, not as 1200" in done.stderr) == (stored != given["means"]), done
     soon = today() + timedelta(3)
     typed = company.daemon.ctl(*map(soon.strftime, steps(39)["closedloopctl"]))
     assert len(typed) == 1 and typed == company.daemon.ctl("away", "Ana", "--from", soon, "--until", soon)

@@ -81,7 +81,7 @@ def test_cases_say_what_keeps_the_call_from_happening(env: Env):
     daemon = env.daemon(env.config(kafka, topic, receivers, {
         SOURCE: FIELDS | {"source.start": "earliest"}, "closedloopd.conf": {"routes": routes, "quiet.quarantine": "30d"},
         "policies.d/one-day.conf": {"policy.joins": "nothing"}})).start()
-    silence = daemon.ctl("silence", "--customer", "c-sia", "--until", "2h", "--reason", "Outage", "--by", "joe")
+    silence = daemon.ctl("silence", "--customer", "c-sia", "--until", "in 2h", "--reason", "Outage", "--by", "joe")
     assert datetime.fromisoformat(silence["until"]) - datetime.fromisoformat(silence["began_at"]) == timedelta(hours=2)
     receivers.http("/hook/ben", {"status": 400})
     kafka.produce(topic, [response("Sia Silenced"), response("Fay Failed", territory="EMEA-1"), response("Shay Shadow", territory="Pilot"),

@@ -98,6 +98,15 @@ def test_a_system_hears_what_closedloopctl_says_and_acts_as_it_does(env: Env) ->
     assert closed.status == 200 and daemon.ctl("case", 1)["case"]["outcome"] == "recovered"
 
 
+def test_only_a_string_can_be_an_ambiguous_amount(env: Env) -> None:
+    daemon, systems = opened(env)
+    closing = {"act": "close", "by": "ana", "outcome": "lost"}
+    refusal = systems["crm"].ask("cases/1/acts", closing | {"amount": "12.345"})
+    assert refusal.status == 422 and "ambiguous" in refusal.said["detail"], refusal
+    assert systems["crm"].ask("cases/1/acts", closing | {"amount": 12.345}).status == 200
+    assert [event["amount"] for event in daemon.ctl("case", 1)["events"] if event["kind"] == "close"] == [12.345]
+
+
 def test_a_token_reaches_as_far_as_it_says(env: Env) -> None:
     daemon, systems = opened(env)
     act = {"act": "attempt", "by": "ana"}

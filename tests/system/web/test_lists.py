@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import re
 import socket
+import subprocess
 from urllib.parse import urlencode, urlsplit
 
 from harness.chats import secret_file
 from harness.company import Company, complaint, day
-from harness.core import CtlError, Env
+from harness.core import CTL, CtlError, Env
 from harness.forms import Page, spreadsheet
 
 from web.test_api import System
