@@ -23,7 +23,7 @@ PLACED := sed 's|/usr/sbin/|$(SBINDIR)/|; s|/usr/bin/closedloopctl|$(BINDIR)/clo
 IS_LIVE = [ -z "$(DESTDIR)" ] && [ -d /run/systemd/system ] && [ "$$(id -u)" = 0 ]
 
 MAN_PAGES := closedloopd.8 closedloopctl.1 closedloopd.conf.5
-SAMPLE := conf/closedloopd.conf conf/*.csv conf/*.d conf/templates
+SAMPLE := conf/closedloopd.conf conf/*.csv conf/*.d
 
 all: $(addprefix $(B)/man/,$(MAN_PAGES) closedloopctl.bash)
 
@@ -48,7 +48,7 @@ install: all ## install programs, units, manual and a sample configuration (DEST
 	@# Pages of an earlier version would otherwise stay.
 	@rm -f $(DOCS)/docs/*.md $(DOCS)/docs/*/*.md $(DOCS)/docs/*.png $(DOCS)/docs/*.svg
 	install -D -m 0644 -t $(DOCS) README.md
-	@$(call install_tree,$(filter-out docs/man,$(wildcard docs/* conf/compose/compose.yaml conf/examples conf/kubernetes conf/presets conf/recipes)) $(SAMPLE),,$(DOCS))
+	@$(call install_tree,$(filter-out docs/man,$(wildcard docs/* conf/compose/compose.yaml conf/examples conf/kubernetes conf/presets conf/recipes conf/templates)) $(SAMPLE),,$(DOCS))
 	install -D -m 0644 -t $(SHIPPED)/holidays conf/holidays/*.ics
 	install -d -m 0750 $(CONF)
 	install -d -m 0700 $(CONF)/credentials

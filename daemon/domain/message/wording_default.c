@@ -1,4 +1,3 @@
-#include "former_templates_tbl.h"
 #include "message/wording.h"
 #include "templates.h" /* made of conf/templates */
 
@@ -49,13 +48,4 @@ Text wording_default(Message message, bool is_shared, const Language *language)
                                     ? translation_find(language_tag(language), text_from(message_text(message)))
                                     : NULL;
         return text_from(found ? found : is_shared ? room_default(message) : DEFAULTS[message]);
-}
-
-bool wording_was_default(Text file, Text content, Arena *scratch)
-{
-        const uint64_t hash = text_hash(arena_join(scratch, file, content));
-        for (size_t i = 0; i < COUNT_OF(FORMER_TEMPLATES); i++)
-                if (FORMER_TEMPLATES[i] == hash)
-                        return true;
-        return false;
 }

@@ -127,8 +127,6 @@ extern const size_t WORDING_NAME_COUNT;
  * English: a room has many readers. */
 Text wording_default(Message message, bool is_shared, const Language *language);
 
-/* Is it the default of an earlier release? file: "de/alert.mustache". */
-bool wording_was_default(Text file, Text content, Arena *scratch);
 
 typedef struct Wording {
         Text title;

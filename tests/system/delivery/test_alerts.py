@@ -207,11 +207,6 @@ def test_a_customised_template_gets_nothing_appended(env: Env):
         assert COMMENT[:120] in text and COMMENT[:140] not in text and "7731" not in text and "7946" not in text, text
 
 
-def test_an_unedited_template_of_an_earlier_release_follows_the_built_in_one(env: Env):
-    former = (ROOT / "tests/upgrade/e0de7c00/alert.mustache").read_text()
-    assert COMMENT in shown(Company(env, files={"templates/alert.mustache": former}).alert())["email"]
-
-
 def test_a_team_channel_names_and_mentions_only_the_recipient(env: Env):
     mentions = {"slack": ("U012AB3CD", "<@U012AB3CD>"), "mattermost": ("vera.l", "@vera.l "), "discord": ("4711", "<@4711>"),
                 "google-chat": ("4712", "<users/4712>"), "telegram": ("vera_l", "@vera_l "), "teams": ("v@example.com", "<at>Vera Lund</at>"),

@@ -45,10 +45,6 @@ static void template_read(Loader *l, Text folder, Text name, size_t language)
         const char *const *names =
                 details_template_names(fields, l->config->sources, l->config->source_count, l->scratch);
         int r = loader_read(l, l->arena, file, TEMPLATE_BYTES_MAX, &content);
-        /* The sample has a copy of every template. One that was never edited follows the built-in text. */
-        const Text key = language > 0 ? arena_join(l->scratch, text_from(language_tag(language_of(language))), TEXT("/"), name) : name;
-        if (r >= 0 && wording_was_default(key, content, l->scratch))
-                content = wording_default(message, is_shared, language_of(language));
         if (is_shared && language > 0)
                 report_error(l->report, file, 0, "this template is not used, because shared channels always use English");
         else if (is_shared && !message_has(message, KIND_FOR_ROOMS))
