@@ -201,6 +201,4 @@ void problems_set_metrics(const Problems *list, Metrics *metrics)
         for (const ProblemType *type = PROBLEM_TYPES; type->name; type++)
                 metrics_set(metrics, type->kind == KIND_HINT ? METRIC_HINTS : METRIC_PROBLEMS, text_from(type->name),
                             TEXT_NONE, (double)type_count(list, type));
-        /* An earlier release published this hint as a problem, so that series remains, always 0. */
-        metrics_set(metrics, METRIC_PROBLEMS, text_from(problem_type(NOTICE_SHARE_CHANGED)->name), TEXT_NONE, 0);
 }

@@ -65,7 +65,7 @@ static void near_misses_are_told_from_contacts(void **state UNUSED)
 static void closing_needs_a_request_and_one_outcome(void **state UNUSED)
 {
         static const char *const rows[][2] = {
-                { "They are satisfied now", "note recovered" },
+                { "Close as recovered", "note recovered" },
                 { "Teilweise, etwas ist noch offen", "note partly" },
                 { "Perdemos o cliente.\nAna", "note lost" },
                 { "close: recovered", "note recovered" },
@@ -87,7 +87,7 @@ static void closing_needs_a_request_and_one_outcome(void **state UNUSED)
                 { "Close as lost?", "note" },
                 { "Close: duplicate?", "note" },
                 { "Close: recovered, lost", "note" },
-                { "They are satisfied now, I hope", "note" },
+                { "Close as recovered, I hope", "note" },
                 { "Closed, unreachable", "no-answer" },
                 { "Called her.\nAll fine.", "spoke" },
                 { "Reached customer:\nno", "note" },

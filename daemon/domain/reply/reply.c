@@ -30,21 +30,6 @@ const char *reply_ready(ReplyKind kind)
         return ready[kind];
 }
 
-const char *reply_label(ReplyKind kind, size_t variant)
-{
-        /* Mail from 0.6.0 and earlier offers these, so neither they nor their translations may change. */
-        static const char *const FORMER[REPLY_KIND_MAX] = {
-                [REPLY_CLAIM] = PHRASE("I take it, and call them"),
-                [REPLY_UNDO] = PHRASE("That was a mistake: take it back"),
-                [REPLY_RECOVERED] = PHRASE("They are satisfied now"),
-                [REPLY_PARTLY] = PHRASE("Partly, something is still open"),
-                [REPLY_LOST] = PHRASE("We have lost them"),
-                [REPLY_KEPT] = PHRASE("It is done"),
-                [REPLY_DISMISS] = PHRASE("No answer needed"),
-        };
-        return phrase(language_of(variant % LANGUAGE_MAX), variant >= LANGUAGE_MAX && FORMER[kind] ? FORMER[kind] : reply_ready(kind));
-}
-
 static const char *const reply_kind_texts[REPLY_KIND_MAX] = {
         [REPLY_NOTE] = "note",           [REPLY_SPOKE] = "spoke",         [REPLY_VOICEMAIL] = "voicemail",
         [REPLY_NO_ANSWER] = "no-answer", [REPLY_NOT_MINE] = "not-mine",   [REPLY_CLAIM] = "claim",
@@ -77,16 +62,16 @@ static bool begins_with(const ReplyWords *w, const ReplyWords *ready)
 static bool ready_read(const ReplyWords *line, const ReplyWords *all, const ReplyLanguage *languages, Arena *arena,
                        ReplyFound *ret)
 {
-        for (size_t i = 0; i < REPLY_LABEL_VARIANTS; i++) {
+        for (size_t i = 0; i < LANGUAGE_MAX; i++) {
                 for (ReplyKind kind = REPLY_SPOKE; kind <= REPLY_LOST; kind++) {
-                        ReplyWords ready = words_read(text_from(reply_label(kind, i)), arena);
+                        ReplyWords ready = words_read(text_from(phrase(language_of(i), reply_ready(kind))), arena);
                         const ReplyWord *behind = ready.count < line->count ? &line->list[ready.count] : NULL;
                         bool closes = kind >= REPLY_RECOVERED;
                         if (!begins_with(line, &ready) || (closes && behind && !sign_ends_sentence(behind->sign)))
                                 continue;
                         ReplyIntent intent = { .kind = kind };
                         if (kind == REPLY_SPOKE)
-                                intent = reply_clauses_read(&languages[i % LANGUAGE_MAX], all, line->count, ready.count).intent;
+                                intent = reply_clauses_read(&languages[i], all, line->count, ready.count).intent;
                         else if (closes)
                                 intent = (ReplyIntent){ .outcome = reply_kind_text(kind) };
                         *ret = (ReplyFound){ .reading = { .intent = intent,

@@ -67,8 +67,8 @@ Text reply_kept_event(Text reply, Arena *arena)
 bool reply_begins_with(Text reply, ReplyKind kind, Arena *arena)
 {
         const Text line = first_line_after_greeting_folded(reply, arena);
-        for (size_t i = 0; i < REPLY_LABEL_VARIANTS; i++) {
-                const Text label = text_fold(arena, text_from(reply_label(kind, i)));
+        for (size_t i = 0; i < LANGUAGE_MAX; i++) {
+                const Text label = text_fold(arena, text_from(phrase(language_of(i), reply_ready(kind))));
                 if (text_starts(line, label) && is_at_sentence_end(text_from_offset(line, label.len)))
                         return true;
         }

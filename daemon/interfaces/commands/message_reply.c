@@ -448,7 +448,7 @@ static ReplyIntent words_read(MessageReply *r)
                         return (ReplyIntent){ kind, text_is(text_trim(r->words), phrase(language, reply_ready(kind))) ? TEXT_NONE : r->words };
         ReplyIntent intent = reply_intent(r->words, r->customer, r->arena);
         if (intent.kind == REPLY_NOTE && text_is(text_from(intent.outcome), "recovered") && r->state == CASE_CLOSED && r->awaits_answer)
-                return (ReplyIntent){ REPLY_MARK_YES, intent.note }; /* "They are satisfied now" */
+                return (ReplyIntent){ REPLY_MARK_YES, intent.note }; /* "Close as recovered" */
         if (intent.kind != REPLY_NOTE || intent.outcome)
                 return intent;
         const Text name = r->may_assign ? reply_assignee(r->words, r->arena) : TEXT_NONE;

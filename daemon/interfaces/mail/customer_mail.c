@@ -24,7 +24,6 @@ static Text quotable_text_collect(const Txn *tx, const Subject *s, const Custome
                         buffer_putf(&b, TEXT_F "\n", TEXT_ARG(h->events[i].event.note));
         for (Message m = MESSAGE_CUSTOMER_RECEIVED; is_for_customer(m); m++)
                 buffer_putf(&b, "%s\n", phrase(language, wording_customer_link_label(m)));
-        buffer_put_literal(&b, "See the progress\n"); /* Mail sent by version 0.6.0 or earlier has this label. */
         buffer_put(&b, text_from(phrase(language, PHRASE("Stop these messages"))));
         return buffer_text(&b);
 }

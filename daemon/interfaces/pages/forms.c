@@ -172,8 +172,6 @@ static const FormChoice CHOICES[] = {
         { "spoke", "reached", COMMAND_CONTACT, "spoke-note", NULL, "at" },
         { "spoke-earlier", "call-time", COMMAND_CONTACT, NULL, PHRASE("Enter a date and time"), "called-at", NULL,
           "spoke" },
-        { "email-replied", "reached", COMMAND_CONTACT, "reply-note", NULL, "at", "email",
-          "customer-replied" }, /* Only pages of version 0.3.0 or earlier post this result. */
         { "voicemail|no-answer|bounced", "tried", COMMAND_ATTEMPT, "attempt-note", NULL, "at" },
         { "email-sent", "tried", COMMAND_ATTEMPT, "attempt-note", NULL, "at", "email", "no-answer" },
         { "email-bounced", "tried", COMMAND_ATTEMPT, "attempt-note", NULL, "at", "email", "bounced" },

@@ -67,7 +67,8 @@ static Text amount_format_rounded(double value, const Notation *notation, Arena 
                            { "n", millions });
 }
 
-Text localize_currency_symbol(Text unit)
+/* Returns "€" for "EUR" or "€", and TEXT_NONE for a unit without a symbol, such as "CHF" or "seats". */
+static Text localize_currency_symbol(Text unit)
 {
         static const char *const CODES[] = { "BRL", "EUR", "GBP", "INR", "JPY", "USD" };
         static const char *const SYMBOLS[] = { "R$", "€", "£", "₹", "¥", "$" };

@@ -1,7 +1,5 @@
 #include "init_mapping.h"
 
-#include <poll.h>
-#include <unistd.h>
 
 #include "base/clock.h"
 #include "setup/contradiction.h"
@@ -333,13 +331,6 @@ static const char *value_field_problem(const MappingDialog *x, const SampleLeaf 
                 .data;
 }
 
-/* Returns true if input is already waiting. Scripts that were written for earlier releases send all their answers at
- * once, and have none for the question about the value. */
-static bool stdin_has_pending_input(void)
-{
-        return poll(&(struct pollfd){ STDIN_FILENO, POLLIN }, 1, 0) > 0;
-}
-
 static bool value_field_ask(MappingDialog *x, const Config *config, const SampleLeaf **ret)
 {
         const SampleLeaf *candidate = x->source->value.candidate;
@@ -348,7 +339,7 @@ static bool value_field_ask(MappingDialog *x, const Config *config, const Sample
         for (size_t i = 0; i < unused.count; i++)
                 if (leaf_holds_amounts(x->sample, unused.items[i]))
                         leaves_add(x->q->arena, &choices, unused.items[i]);
-        if (choices.count == 0 || stdin_has_pending_input())
+        if (choices.count == 0)
                 return true;
         fprintf(stderr,
                 "Revenue figures need the account's value, such as its annual revenue. These fields are numeric:%s\n",

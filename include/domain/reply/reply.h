@@ -47,7 +47,3 @@ bool reply_kind_parse(Text text, ReplyKind *ret);
 
 /* What a person can send without a word of their own, as case.html has it: a PHRASE(). NULL: of a note. */
 const char *reply_ready(ReplyKind kind);
-
-/* The texts by which a prepared reply is recognised: the current and the former one, in each language. */
-enum { REPLY_LABEL_VARIANTS = 2 * LANGUAGE_MAX };
-const char *reply_label(ReplyKind kind, size_t variant);

@@ -159,7 +159,7 @@
           ARG(CHOICE, outcome, "OUTCOME", .choices = OUTCOME_NAMES, .about = "the new outcome; default: unchanged") \
           ARG(TEXT, cause, "CAUSE", .about = "the root cause; an empty value removes it") \
           ARG(AMOUNT, amount, "N", .about = "the yearly revenue kept or lost; default: unchanged, or none if the outcome changes") ARG_BY ARG_NOTE, \
-          "correct the outcome, cause or amount of a closed case. After a declined commitment, give the same outcome to confirm it", \
+          "correct the outcome, cause or amount of a closed case", \
           .example = "12 --by ana --cause delivery") \
         X(UNDO, "undo", WORK, ANY, EVENT_UNDO, ARG_BY ARG_EVENT ARG_NOTE, \
           "undo your last action on a case. After ten minutes, only an administrator can undo it, by omitting --by", \

@@ -24,8 +24,6 @@ Text localize_percent(double percent, const Notation *notation, Arena *arena); /
 /* Formats the value with one decimal place. with_sign puts "+" before a positive value. */
 Text localize_tenths(double value, bool with_sign, const Language *language, Arena *arena);
 Text localize_money(double value, MoneyPrecision precision, const Notation *notation, Arena *arena);
-/* Returns "€" for "EUR" or "€", and TEXT_NONE for a unit without a symbol, such as "CHF" or "seats". */
-Text localize_currency_symbol(Text unit);
 /* Formats a count with its singular or plural phrase: PHRASES("%n% case", "%n% cases") and 1200 give "1,200 cases". */
 Text localize_count(const char *one, const char *many, int64_t count, const Language *language, Arena *arena);
 

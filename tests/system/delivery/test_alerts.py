@@ -5,7 +5,7 @@ import re
 from datetime import UTC, datetime, timedelta
 
 from harness.chats import CHATS, channel, checked, page, types_hold
-from harness.core import PEOPLE, ROOT, Env, eventually, instant_text, person
+from harness.core import PEOPLE, Env, eventually, instant_text, person
 from harness.forms import Page
 from harness.mailserver import ADDRESS
 from harness.reply_team import Team, complaint, reply_to, tap

@@ -20,7 +20,7 @@ def test_install_keeps_the_configuration_and_uninstall_leaves_only_that(env: Env
     assert {path.name for path in etc.iterdir()} == {"credentials", "holidays"}
     make(env, "install")
     checked([DAEMON, "-t", "-c", etc / "closedloopd.conf"])
-    assert not {"pages", "languages", "examples"} & {path.name for path in etc.iterdir()}
+    assert not {"pages", "languages", "examples", "templates"} & {path.name for path in etc.iterdir()}
     for page in (root / "usr/share/doc/closedloop").rglob("*.md"):
         for link in re.findall(r"\]\(((?:\.\./)+conf/[^)#]+)", page.read_text()):
             assert (page.parent / link).exists(), f"{page.name} links to {link}"

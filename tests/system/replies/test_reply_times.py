@@ -150,7 +150,7 @@ def test_a_reply_keeps_a_commitment_and_reports_a_loss_after_closing(env, by):
     shop.ctl("contact", 1, "--by", "ana")
     shop.ctl("commit", 1, "--by", "ana", "--what", "A refund", "--due", "2 days")
     shop.ctl("close", 1, "--by", "ana", "--outcome", "recovered")
-    shop.reply("It is done.")
+    shop.reply("Mark as done.")
     assert shop.ctl("case", 1)["events"][-1]["kind"] == "kept"
     if by == "ben":
         shop.ctl("away", "ana", "--until", "3 days", "--delegate", "ben")

@@ -193,11 +193,9 @@ def test_the_real_time_the_channel_and_a_note_are_recorded(env: Env) -> None:
     tried = next(form for form in page.forms if form.offers("result", "voicemail"))
     page = tried.submit([]).submit(result="email-sent", attempt_note="asked for a time").submit(result="visit-missed")
     page = page.submit(result="spoke", channel="visit", at=f"{called:%Y-%m-%dT%H:%M}").submit(result="spoke", channel="email")
-    Page(page.url, [("result", "email-replied"), ("reply-note", "an old form")])
     assert recorded(company) == [
         ("attempt", "phone", "voicemail", None), ("attempt", "email", "no-answer", "asked for a time"), ("attempt", "visit", "no-answer", None),
-        ("contact", "visit", "visited", None), ("contact", "email", "customer-replied", None),
-        ("contact", "email", "customer-replied", "an old form")]
+        ("contact", "visit", "visited", None), ("contact", "email", "customer-replied", None)]
     assert re.search(rf"{called:%H:%M} You met the customer in person. Recorded \w+ at \d\d:\d\d", page.text), page.text
     assert datetime.fromisoformat(company.ctl("case", 1)["case"]["contacted_at"]) == called.replace(second=0, microsecond=0)
 
