@@ -66,8 +66,8 @@ static void closing_needs_a_request_and_one_outcome(void **state UNUSED)
 {
         static const char *const rows[][2] = {
                 { "Close as recovered", "note recovered" },
-                { "Teilweise, etwas ist noch offen", "note partly" },
-                { "Perdemos o cliente.\nAna", "note lost" },
+                { "Als teilweise zurückgewonnen abschließen", "note partly" },
+                { "Encerrar como perdido.\nAna", "note lost" },
                 { "close: recovered", "note recovered" },
                 { "Closed, lost", "note lost" },
                 { "Please close as partly resolved", "note partly" },
