@@ -7,11 +7,14 @@ import re
 import shutil
 import textwrap
 from datetime import UTC, datetime, timedelta
+from zoneinfo import ZoneInfo
 
+import pytest
 from harness.chats import CHATS
 from harness.core import CTL, ROOT, Daemon, Env, Skipped, eventually, free_port, libconfig, raw_line, signature_is_right
 from harness.forms import Browser, Page
 from intake.test_kafka_managed import committed
+from mocks.fault_time import Faults
 
 from files.test_init import Terminal, init, responses, sample
 from files.test_inputs import run
@@ -75,22 +78,60 @@ def recipe_run(site: Installation, daemon: Daemon, heading: str) -> None:
     assert done.returncode == 0, done
 
 
-def test_the_readmes_configuration_alerts_and_records_a_call(env: Env) -> None:
+def readme_start(env: Env, first_line: str = "") -> tuple[Installation, Daemon]:
     site, readme = Installation(env), (ROOT / "README.md").read_text()
     (site.etc / "credentials").mkdir(parents=True)
     (site.etc / "credentials/link-key").write_text("a key of sufficient length")
     (site.etc / "people.csv").write_text(textwrap.dedent(re.search(r"`people.csv`.*\n\n((?:    .*\n)+)", readme)[1]))
-    site.main.write_text(re.sub(" +", " ", re.search(r"(?s)```cfg\n(.*?)```", readme)[1]))
+    site.main.write_text(first_line + re.sub(" +", " ", re.search(r"(?s)```cfg\n(.*?)```", readme)[1]))
     site.edit("kafka.example.com:9092", site.kafka.bootstrap)
+    site.topic = env.topic(site.kafka, suffix="shifted", **{"message.timestamp.after.max.ms": 30 * 86400 * 1000})     # for a shifted clock
     site.edit("survey-responses", site.topic)
     site.edit("smtp://127.0.0.1:25", site.smtp)
     site.edit('"https://loop.example.com"', f'"{site.url}"; listen = "127.0.0.1:{site.port}"')
-    daemon = site.start()
+    return site, site.start()
+
+
+def test_the_readmes_configuration_alerts_and_records_a_call(env: Env) -> None:
+    site, daemon = readme_start(env)
     response = {"id": "r-1", "customer_id": "c-1", "name": "Marta Reis", "phone": "+44 20 7946 0958", "score": 6, "comment": "Charged twice"}
     site.kafka.produce_raw(site.topic, [raw_line(json.dumps(response).encode())])
     alert = eventually(lambda: site.mails("ana", "Call Marta Reis"), "the alert arrives")[0]
     assert response["comment"] in alert and response["phone"] in alert
     record_call(daemon, alert)
+
+
+@pytest.mark.parametrize("first_line", ["", 'compatibility = "0.5";\n', 'compatibility = "0.6";\n'], ids=["none", "0.5", "0.6"])
+def test_the_readmes_configuration_escalates_whatever_compatibility_says(env: Env, first_line: str) -> None:
+    site, daemon = readme_start(env, first_line)
+    clock = Faults(env.folder)
+    monday = datetime.now(ZoneInfo("Europe/London")).replace(hour=10, minute=0)
+    monday += timedelta(days=7 - monday.weekday())
+
+    def advance(at: datetime) -> None:
+        shift = (at - datetime.now(UTC)) / timedelta(microseconds=1)
+        clock.set(wall_us=shift, boot_us=shift, is_synchronised=1)
+
+    def staff_mails() -> list[str]:
+        return [f"{record['to'][0][:3]}: {mail['Subject']}" for record, mail in site.receivers.mails() if not mail["Subject"].startswith("closedloopd")]
+
+    assert daemon.stop() == 0
+    advance(monday)
+    daemon.environment |= clock.environment
+    daemon.start()
+    response = {"id": "r-1", "customer_id": "", "name": "Marta Reis", "phone": "+44 20 7946 0958", "score": 6}
+    site.kafka.produce_raw(site.topic, [raw_line(json.dumps(response).encode(), at_ms=int(monday.timestamp() * 1000))])
+    expected = eventually(staff_mails, "the alert arrives")
+    assert expected == ["ana: Call Marta Reis by Tue 10:00 (#1)"]
+    for hours, mails in (
+            (6, ["ana: Reminder: call Marta Reis by Tue 10:00 (#1)", "joe: Can you help Ana Lima contact Marta Reis? (#1)",
+                 "ana: Still to call: Marta Reis, by Tue 10:00 (#1)"]),
+            (25, ["ana: Overdue: call Marta Reis (#1)", "joe: Escalation: no attempt to call Marta Reis (#1)"]),
+            (48.5, ["joe: Your team: 1 overdue", "ana: Overdue: call Marta Reis (#1)"])):
+        advance(monday + timedelta(hours=hours))
+        expected += mails
+        eventually(lambda: len(staff_mails()) >= len(expected) and daemon.is_settled(), f"the mail of hour {hours} has arrived")
+        assert sorted(staff_mails()) == sorted(expected)
 
 
 def test_a_failed_test_is_corrected_and_the_chat_alert_records_a_call(env: Env) -> None:
