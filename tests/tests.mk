@@ -59,7 +59,7 @@ check-unit: ## unit tests and scenarios; NAME=test_ladder or NAME=001 for one; S
 	@tests/deps unit
 	@tests/check unit $(SAN:%=SAN=%) $(NAME)
 
-compare: ## give the last release, or AGAINST=COMMIT, and the working tree the same inputs; EXACT=1 also compares wording and SQL
+compare: ## give the baseline, or AGAINST=COMMIT, and the working tree the same inputs; EXACT=1 also compares wording and SQL
 	@tests/deps quick
 	@tests/compare/compare $(AGAINST:%=--against=%) $(if $(filter-out 0,$(EXACT)),--exact) $(if $(filter no,$(INTENDED)),--without-intended) \
 	        $(HISTORIES:%=--histories=%) $(NAME)

@@ -63,8 +63,6 @@ def working_tree_build():
 
 
 def commit_build(commit):
-    if git("cat-file", "-e", f"{commit}:tests/compare/dump.c") is None:
-        raise CannotCompare(f"commit {commit:.8} is too old to write a dump; {BASELINE} has the code of the last release")
     tree = ROOT / "build/compare" / commit
     if not tree.exists():
         print(f"compare: building {commit:.8}", flush=True)

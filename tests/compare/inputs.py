@@ -123,7 +123,7 @@ def from_script(script, name, seed, folder):
     return Input(name, lambda build: [ROOT / "tests" / script, "--seed", str(seed), "--count", "1", build.program("player")], folder)
 
 
-# Of 200 histories, how many each family has. Those of "arrivals" come on top, because the baseline may not be able to play them.
+# For each 200 histories that are asked for, how many each family has. Those of "arrivals" come on top.
 FAMILIES = {
     "features": (76, from_features),
     "untidy": (50, partial(from_installation, untidy)),
@@ -145,23 +145,19 @@ class Inputs:
 
     def __init__(self, older, folder):
         self.folder = folder
-        self.families = dict(FAMILIES)
-        if '"deliver"' not in (older.tree / "tests/year/player.c").read_text(encoding="utf-8"):
-            print(f'compare: the player of {older.name} is too old for the histories "arrivals"', flush=True)
-            del self.families["arrivals"]
         self.scenarios = {f"scenario:{path.stem}": path for path in sorted(older.tree.glob("tests/scenario/*.scn"))}
         base_write(folder / "init/example", older.program("closedloopctl"))
 
     def names(self, histories, every):
         """The slow families come first, so that none is left to run alone at the end."""
-        seeds = [f"{family}:{seed}" for family, (share, _) in reversed(self.families.items())
+        seeds = [f"{family}:{seed}" for family, (share, _) in reversed(FAMILIES.items())
                  for seed in range(1, histories * share // 200 + 1)]
         return [*seeds, *list(self.scenarios)[::every]]
 
     def find(self, name):
         """The full names of the inputs that the user means. A scenario's number is enough."""
         family, _, seed = name.partition(":")
-        if family in self.families and seed.isdigit():
+        if family in FAMILIES and seed.isdigit():
             return [name]
         if found := [each for each in self.scenarios if f"{each}-".startswith(f"{name}-")]:
             return found

@@ -25,10 +25,8 @@ RELEASE = {"test_silent_loss:test_an_audit_waits_while_the_broker_throttles_it",
            "test_bare", "test_image", "test_package", "test_postfix", "test_group_faults", "test_vendors",
            "test_improvements:test_intervals_agree_with_statsmodels"}
 
-# make check-release too: these repeat what CI runs, with another seed or database, an older release, a larger input or under valgrind.
-REPEATS = {*(f"test_interfaces:test_recorded_requests_have_the_same_results[{release}]"
-             for release in ("445de42b", "c5571813", "9ae739c9", "e0de7c00", "5af6ffc4", "f61a283a")),
-           "test_customer_messages:test_the_customer_has_the_last_word_and_a_kill_repeats_nothing[postgresql]",
+# make check-release too: these repeat what CI runs, with another seed or database, a larger input or under valgrind.
+REPEATS = {"test_customer_messages:test_the_customer_has_the_last_word_and_a_kill_repeats_nothing[postgresql]",
            "test_silent_loss:test_operators_hear_once_of_single_records_and_the_daemon_stays_healthy[postgresql]",
            "test_pending_restart:test_no_link_is_sent_until_the_pages_are_served[postgresql]",
            "test_table_memory:test_the_check_and_the_start_refuse_it_too[1000000]",

@@ -1,10 +1,10 @@
 #!/usr/bin/python3
-"""interfaces - replays commands, API calls and page requests on the database of a release.
+"""interfaces - replays commands, API calls and page requests on the database of release 0.8.0.
 
-Each line of tests/upgrade/RELEASE/requests.tsv is a request, the release's exit code or HTTP status, and the JSON values that
+Each line of its requests.tsv is a request, the release's exit code or HTTP status, and the JSON values that
 differ from the last line that had them. To add requests, append them and record the results again:
 
-  CLOSEDLOOPD=OLD/build/closedloopd tests/system/compatibility/interfaces.py RELEASE"""
+  CLOSEDLOOPD=OLD/build/closedloopd tests/system/compatibility/interfaces.py"""
 
 from __future__ import annotations
 
@@ -32,17 +32,18 @@ from web.test_page import case_token, token
 from compatibility.test_upgrade import reminders, restored
 from compatibility.upgrade import FIXTURES
 
-RECORDINGS = {path.parent.name: path for path in sorted(FIXTURES.glob("*/requests.tsv"))}
+RELEASE = "6f6068fa"
+RECORDING = FIXTURES / RELEASE / "requests.tsv"
 TOKENS = {"admin": 'scope = "admin";', "crm": 'scope = "act";', "reader": 'scope = "read";',
           "ana": 'scope = "act"; person = "ana";', "north": 'scope = "act"; territory = "North";'}
 FEATURES = """pilot = { }; reports = { second_score = "90 days"; }; signals = { tell = [ "ines" ]; };"""
 
 
 class Interfaces:
-    def __init__(self, env: Env, release: str):
+    def __init__(self, env: Env):
         tokens = ", ".join(f'{{ name = "{name}"; token = {{ file = "{secret_file(env, name, token_of(name))["file"]}"; }}; {limits} }}'
                            for name, limits in TOKENS.items())
-        self.site, before = restored(env, release, "sqlite", f"api = {{ tokens = ( {tokens} ); }}; {FEATURES}")
+        self.site, before = restored(env, RELEASE, "sqlite", f"api = {{ tokens = ( {tokens} ); }}; {FEATURES}")
         self.until = before["at"] + 3600
         eventually(lambda: {5, 6} <= set(reminders(self.site)), "the reminders that are due have been sent")
 
@@ -91,9 +92,9 @@ def values(value: Any, path: str = "") -> Iterator[tuple[str, Any]]:
         yield path, value
 
 
-def record(env: Env, release: str) -> None:
-    interfaces, lines, seen = Interfaces(env, release), [], {}
-    for line in (line.split("\t")[0] for line in RECORDINGS[release].read_text().splitlines()):
+def record(env: Env) -> None:
+    interfaces, lines, seen = Interfaces(env), [], {}
+    for line in (line.split("\t")[0] for line in RECORDING.read_text().splitlines()):
         status, data = interfaces.send(line)
         new = {path: value for path, value in values(data) if seen.get(path, ...) != value or path.endswith("#")}
         if line.startswith(("ctl open ", "ctl review open ")):        # a new case's ID contains the time
@@ -102,9 +103,9 @@ def record(env: Env, release: str) -> None:
             new.pop(".all.resolution.value", None)
         seen |= new
         lines.append(f"{line}\t{status}\t{json.dumps(new, ensure_ascii=False, separators=(',', ':'))}\n")
-    RECORDINGS[release].write_text("".join(lines))
+    RECORDING.write_text("".join(lines))
 
 
 if __name__ == "__main__":
     with tempfile.TemporaryDirectory() as folder, closing(Env("interfaces", Path(folder), running_kafka)) as environment:
-        record(environment, *sys.argv[1:])
+        record(environment)

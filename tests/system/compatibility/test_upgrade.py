@@ -1,4 +1,4 @@
-"""The configuration, database, links and JSON of each release keep working. upgrade.py describes the fixtures."""
+"""The database of each release opens whole, and its open cases continue. upgrade.py describes the fixtures."""
 
 import json
 import re
@@ -276,15 +276,15 @@ def test_queued_messages_are_delivered_once(env, release, days_later, listed, da
     assert (review["recipient"]["id"], summary["recipient"]["id"], sorted(summary["cases"])) == ("ana", "joe", listed)
 
 
-@pytest.mark.parametrize(("database", "level"), [("sqlite", "0.5"), ("sqlite", "0.6"), ("postgresql", "0.6")])
-def test_overdue_work_of_e0de7c00_reaches_the_manager(env, database, level):
+@pytest.mark.parametrize(("database", "has_summary"), [("sqlite", False), ("sqlite", True), ("postgresql", True)])
+def test_overdue_work_of_e0de7c00_reaches_the_manager(env, database, has_summary):
     """Case 1 has a resolution deadline, case 7 a customer's message, and case 8 a commitment."""
-    site, _ = restored(env, "e0de7c00", database, f'compatibility = "{level}";', days_later=15)
+    site, _ = restored(env, "e0de7c00", database, "" if has_summary else "quiet = { daily_summary = false; };", days_later=15)
 
     def escalated():
         reminders(site)
         notes = [note for note in site.notifications() if note["data"]["recipient"]["id"] == "joe"]
-        if level == "0.6":
+        if has_summary:
             return {number for note in notes if note["type"] == "cases.summary" for number in note["data"]["cases"]}
         return {note["data"]["case"]["number"] for note in notes if note["type"] == "case.escalated"}
     eventually(lambda: escalated() >= {1, 7, 8}, "the manager hears of all three")
