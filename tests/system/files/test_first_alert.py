@@ -112,6 +112,9 @@ def test_the_readmes_configuration_escalates_whatever_compatibility_says(env: En
         shift = (at - datetime.now(UTC)) / timedelta(microseconds=1)
         clock.set(wall_us=shift, boot_us=shift, is_synchronised=1)
 
+    def is_idle() -> bool:
+        return not daemon.ctl("status")["outbox"]["on_their_way"]
+
     def staff_mails() -> list[str]:
         return [f"{record['to'][0][:3]}: {mail['Subject']}" for record, mail in site.receivers.mails() if not mail["Subject"].startswith("closedloopd")]
 
@@ -121,7 +124,8 @@ def test_the_readmes_configuration_escalates_whatever_compatibility_says(env: En
     daemon.start()
     response = {"id": "r-1", "customer_id": "", "name": "Marta Reis", "phone": "+44 20 7946 0958", "score": 6}
     site.kafka.produce_raw(site.topic, [raw_line(json.dumps(response).encode(), at_ms=int(monday.timestamp() * 1000))])
-    expected = eventually(staff_mails, "the alert arrives")
+    eventually(lambda: staff_mails() and is_idle() and daemon.ctl("deliveries", "--case", 1)[0]["state"] == "accepted", "the alert is accepted")
+    expected = staff_mails()
     assert expected == ["ana: Call Marta Reis by Tue 10:00 (#1)"]
     for hours, mails in (
             (6, ["ana: Reminder: call Marta Reis by Tue 10:00 (#1)", "joe: Can you help Ana Lima contact Marta Reis? (#1)",
@@ -130,7 +134,7 @@ def test_the_readmes_configuration_escalates_whatever_compatibility_says(env: En
             (48.5, ["joe: Your team: 1 overdue", "ana: Overdue: call Marta Reis (#1)"])):
         advance(monday + timedelta(hours=hours))
         expected += mails
-        eventually(lambda: len(staff_mails()) >= len(expected) and daemon.is_settled(), f"the mail of hour {hours} has arrived")
+        eventually(lambda: len(staff_mails()) >= len(expected) and is_idle(), f"the mail of hour {hours} has arrived")
         assert sorted(staff_mails()) == sorted(expected)
 
 
