@@ -136,6 +136,7 @@ class Running(Measured):
                 "private_network": True, "plain_http": True, "in_flight": IN_FLIGHT}
         # A new database that finds an earlier round's group offsets counts as lost, and would be audited during the measurement.
         files["closedloopd.conf"] = merged(files["closedloopd.conf"], {"kafka.group": folder.name})
+        files["closedloopd.conf"] |= {"compatibility": "0.6", "cover_days_off": True}       # gives 0.8.0, as the reference, the same defaults
         files["channels.d/hooks.conf"] = {"channels": (hook,)}
         files["people.csv"] = [person | {"channels": "hook"} for person in PEOPLE]
         files["sources.d/survey.conf"] = merged(files["sources.d/survey.conf"], {

@@ -66,7 +66,7 @@ GRANTS = {
 @pytest.mark.parametrize("name", GRANTS)
 def test_a_right_changes_nothing_for_a_bystander(env: Env, name: str) -> None:
     company = Company(env)
-    company.main |= {"cover_days_off": True, "hours": "Mo-Su 00:00-24:00"}
+    company.main |= {"hours": "Mo-Su 00:00-24:00"}
     for person in company.people.values():
         person |= {"hours": "", "delegate": ""}
     company.start(complaint("Norma", "ana", "noisy"), complaint("Sully", "dan", "smelly"))

@@ -116,7 +116,7 @@ def test_a_managers_delegate_has_the_managers_view_during_the_absence(env: Env) 
 def test_a_managers_delegate_has_the_managers_view_on_a_day_off(env: Env) -> None:
     company = Company(env)
     other_day = ("Mo", "Tu", "We", "Th", "Fr", "Sa", "Su")[time.gmtime().tm_wday - 3]
-    company.main |= {"cover_days_off": True, "hours": "Mo-Su 00:00-24:00"}
+    company.main |= {"hours": "Mo-Su 00:00-24:00"}
     for person in company.people.values():
         person |= {"hours": "", "delegate": ""}
     company.people["joe"] |= {"hours": f"{other_day} 09:00-17:00", "delegate": "eva"}
