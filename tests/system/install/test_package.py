@@ -239,7 +239,7 @@ def test_the_previous_release_upgrades_to_the_package(env: Env):
 
     assert server.sh(f"stat -c '%a %U:%G' {LINK_KEY}").strip() == "400 root:root"
     assert working_keys() == [OLD_KEY] and server.ctl("reload")["restart_needed"] == []
-    server.sh(re.search(r"`(sudo sh -c .*chgrp.*?)`", (ROOT / "docs/operations/upgrading.md").read_text(encoding="utf-8"))[1])
+    server.sh(re.search(r"`(sudo sh -c .*chgrp.*?)`", (ROOT / "docs/CHANGELOG.md").read_text(encoding="utf-8"))[1])
     server.sh(f"echo {NEW_KEY} >{LINK_KEY}")
     assert server.ctl("reload")["restart_needed"] == [] and working_keys() == [NEW_KEY]
     server.await_escalation("Marta")
