@@ -32,8 +32,8 @@ static bool option_read(Request *q, const Text *words, size_t count, size_t *at)
                 return request_misused(q,
                                        arena_textf(q->arena, "option \"--" TEXT_F "\" takes no value", TEXT_ARG(name)));
         if (!parameter_is_flag(p) && p->type != PARAMETER_LIST && argument_is_given(q, p))
-                return request_misused(q, arena_textf(q->arena, "option \"--" TEXT_F "\" was given more than once",
-                                                      TEXT_ARG(name)));
+                return request_misused(
+                        q, arena_textf(q->arena, "option \"--" TEXT_F "\" was given more than once", TEXT_ARG(name)));
         if (parameter_is_flag(p) || value.data)
                 return arguments_set(q, p, value);
         return ++*at < count ? arguments_set(q, p, words[*at])

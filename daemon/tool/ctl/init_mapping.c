@@ -1,6 +1,5 @@
 #include "init_mapping.h"
 
-
 #include "base/clock.h"
 #include "setup/contradiction.h"
 #include "setup/preview.h"
