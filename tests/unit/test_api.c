@@ -54,7 +54,9 @@ static void an_action_fills_the_arguments_of_its_command(void **state)
         assert_true(text_is(a->note, "--by x") && !a->at.data);
         assert_string_equal(act("{\"act\":\"close\",\"outcome\":\"partly\",\"amount\":12.5,\"may_quote\":true}"), "");
         a = q.arguments;
-        assert_true(text_is(a->outcome, "partly") && text_is(a->amount, "12.5") && a->may_quote);
+        double amount = 0;
+        assert_true(text_is(a->outcome, "partly") && a->may_quote);
+        assert_true(text_number(a->amount, &amount) && amount == 12.5);
         assert_string_equal(act("{\"act\":\"close\",\"may_quote\":false}"), "");
         assert_false(((ActionArgs *)q.arguments)->may_quote);
 }

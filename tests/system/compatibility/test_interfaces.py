@@ -9,7 +9,9 @@ from harness.core import Env
 from compatibility.interfaces import RECORDING, Interfaces, values
 
 # Results that have changed on purpose, by request. Each needs an upgrade step in the changelog if the manual showed it.
-CHANGED: dict[str, dict] = {}
+CHANGED: dict[str, dict] = {
+    "page ines digest": {"status": 410},        # this link has no ID, unlike those that 0.8.0 issued for digests
+}
 
 
 def test_recorded_requests_have_the_same_results(env: Env) -> None:

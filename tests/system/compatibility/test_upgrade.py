@@ -17,7 +17,7 @@ from harness.postgres import Postgres
 from mocks.fault_time import Faults
 from web.test_page import Phone
 
-from compatibility.upgrade import ACTIONS, ALL_DELIVERIES, CASES, FIXTURES, Installation, database_dump
+from compatibility.upgrade import ACTIONS, ALL_DELIVERIES, FIXTURES, Installation, database_dump
 
 STABLE = ("number", "id", "state", "owner", "customer", "severity", "rule", "submitted_at", "window_ends_at", "contacted_at", "outcome")
 STABLE_IF_PRESENT = ("resolve_by", "customer_confirmed")

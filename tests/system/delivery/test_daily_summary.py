@@ -15,7 +15,7 @@ NAMES = ("Marta Reis", "Earl Finch", "Bea Lund", "Omar Aziz")
 
 
 def test_the_summary_and_the_team_page_list_the_outcomes_to_check(env: Env):
-    company, daemon = started(env, "--time-zone", f"Etc/GMT{datetime.now(UTC).hour - 12:+}")       # where it is noon
+    company, daemon = started(env, f"Etc/GMT{datetime.now(UTC).hour - 12:+}")       # where it is noon
     send(company, daemon, [{"id": f"r{i}", "customer_id": f"c{i}", "name": name, "nps": 1, "comment": "Slow"} for i, name in enumerate(NAMES)])
     for number, outcome in enumerate(("lost", "recovered", "duplicate", "declined"), 1):
         if outcome != "duplicate":

@@ -1,4 +1,4 @@
-"""Every command reads a time to come in the same way, warns of an ambiguous one, and states what it understood."""
+"""Every command reads a time to come in the same way, refuses an ambiguous one, and states what it understood."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from harness.company import Company, complaint
 from harness.core import CTL, Env
 
 
-def test_commands_agree_on_spans_and_warn_of_a_bare_hour(env: Env):
+def test_commands_agree_on_spans_and_refuse_a_bare_hour(env: Env):
     company = Company(env).start(complaint("Abt", "ana"))
     commands = (("plan 1 --by ana --at", "at"), ("appointment 1 --by ana --at", "at"), ("commit 1 --by ana --what Refund --due", "due"),
                 ("reschedule 1 --by ana --note Stock --due", "due"), ("refer 1 --by ana --to ben --what Repair --due", "due"),
@@ -20,8 +20,6 @@ def test_commands_agree_on_spans_and_warn_of_a_bare_hour(env: Env):
         reply = company.ctl(*command.split(), "in 2h")
         understood = datetime.fromisoformat((reply[0] if isinstance(reply, list) else reply)[key])
         assert before <= understood - timedelta(hours=2) <= datetime.now(UTC), command
-        if command.startswith("commit"):
-            company.ctl("kept", 1, "--by", "ana")
         done = subprocess.run([CTL, "-s", company.daemon.socket, *command.split(), f"{hour}h"], capture_output=True, text=True,
                               check=False, env={"TZ": "UTC"})
         assert done.returncode == 64, done

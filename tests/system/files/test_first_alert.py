@@ -23,14 +23,14 @@ LINK = re.compile(r"http://[\d.:]+/[ct]/[\w-]+")
 
 
 class Installation:
-    def __init__(self, env: Env):
+    def __init__(self, env: Env, zone: str = "UTC"):
         self.env, self.etc, self.state, self.port = env, env.folder / "etc", env.folder / "state", free_port()
         self.kafka, self.receivers = env.kafka(), env.receivers(smtp=0, http=0)
         self.topic = env.topic(self.kafka)
         self.main, self.url = self.etc / "closedloopd.conf", f"http://127.0.0.1:{self.port}"
         self.smtp = f"smtp://127.0.0.1:{self.receivers.ports['smtp']}"
         self.flags = ("--brokers", self.kafka.bootstrap, "--topic", self.topic, "--sample", sample(env, *responses(name="Li", comment="Slow")),
-                      "--scale", "0-10", "--threshold", "6", "--rep", "ana@example.com", "--manager", "joe@example.com", "--time-zone", "UTC")
+                      "--scale", "0-10", "--threshold", "6", "--rep", "ana@example.com", "--manager", "joe@example.com", "--time-zone", zone)
 
     def edit(self, old: str, new: str) -> None:
         assert old in self.main.read_text()
@@ -134,7 +134,7 @@ def test_the_readmes_configuration_escalates_whatever_compatibility_says(env: En
             (48.5, ["joe: Your team: 1 overdue", "ana: Overdue: call Marta Reis (#1)"])):
         advance(monday + timedelta(hours=hours))
         expected += mails
-        eventually(lambda: len(staff_mails()) >= len(expected) and is_idle(), f"the mail of hour {hours} has arrived")
+        eventually(lambda expected=expected: len(staff_mails()) >= len(expected) and is_idle(), f"the mail of hour {hours} has arrived")
         assert sorted(staff_mails()) == sorted(expected)
 
 

@@ -20,10 +20,10 @@ SEED = 1
 LIST = re.compile(r"http://[\d.:]+/list/[\w-]+")
 
 
-def started(env: Env, *flags: str) -> tuple[Installation, Daemon]:
-    company = Installation(env)
+def started(env: Env, zone: str = "UTC") -> tuple[Installation, Daemon]:
+    company = Installation(env, zone)
     sample(env, *responses(name="Li", comment="Slow", phone="+44 20 7946 0958", email="li@example.com", territory="North"))
-    done = init(company.etc, *company.flags, "--smtp", company.smtp, "--from", "loop@example.com", "--url", company.url, "--yes", *flags)
+    done = init(company.etc, *company.flags, "--smtp", company.smtp, "--from", "loop@example.com", "--url", company.url, "--yes")
     assert done.returncode == 0, done
     return company, company.start()
 

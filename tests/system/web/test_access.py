@@ -107,8 +107,8 @@ def test_people_and_their_tokens_cannot_reach_control_and_shadow_cases(env: Env)
 def test_a_filter_means_the_same_with_any_order_and_route(env: Env) -> None:
     company, api = company_with_tokens(env)
     company.start(complaint("Marta Late", "ana", id="Marta.Reis@example.com"), complaint("Tom Late", "dan", id="c2"))
-    filters = {("customer", "marta.reis@EXAMPLE.com"): [1], ("customer", "c2 "): [2], ("customer", "C2"): [], ("territory", ""): [2, 1],
-               ("territory", "dan"): [2], ("owner", "Ana Lima"): [1], ("owner", " ANA"): [1], ("unit", "south"): [2]}
+    filters = {("customer", "marta.reis@EXAMPLE.com"): [1], ("customer", "c2 "): [2], ("customer", "C2"): [], ("territory", "dan"): [2],
+               ("owner", "Ana Lima"): [1], ("owner", " ANA"): [1], ("unit", "south"): [2]}
     for (name, value), found in filters.items():
         for more in ({}, {"sort": "newest"}, {"search": "late"}):
             options = [f"--{key}={each}" for key, each in ({name: value} | more).items()]
@@ -119,7 +119,9 @@ def test_a_filter_means_the_same_with_any_order_and_route(env: Env) -> None:
     for more in ([], ["--sort=newest"], ["--search=late"], ["--csv"]):
         answer = company.daemon.ask("cases", "--owner=anna", *more)
         assert answer["exit"] == 0 and "anna" in answer["warning"] and not (answer["data"] and answer["data"]["rows"])
-    assert api_numbers(api["ana"], "owner=Ana+Lima") == api_numbers(api["ana"], "owner=") == [1]
+    assert company.daemon.ask("cases", "--territory=")["exit"] == 64 and api["crm"].ask("cases?territory=").status == 422
+    assert exported_numbers(company.page("ines", "cases", "territory=&sort=newest&export=").body) == [2, 1]      # a form's empty field
+    assert api_numbers(api["ana"], "owner=Ana+Lima") == [1]
     assert api_numbers(api["south"], "territory=Dan") == api_numbers(api["south"], "territory=DAN") == [2]
 
 

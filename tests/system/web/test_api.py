@@ -6,6 +6,7 @@ import http.client
 import json
 import re
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
 from dataclasses import dataclass
 from typing import Any, Optional
 
@@ -100,11 +101,13 @@ def test_a_system_hears_what_closedloopctl_says_and_acts_as_it_does(env: Env) ->
 
 def test_only_a_string_can_be_an_ambiguous_amount(env: Env) -> None:
     daemon, systems = opened(env)
-    closing = {"act": "close", "by": "ana", "outcome": "lost"}
-    refusal = systems["crm"].ask("cases/1/acts", closing | {"amount": "12.345"})
+    lost = {"act": "close", "by": "ana", "outcome": "lost"}
+    refusal = systems["crm"].ask("cases/1/acts", lost | {"amount": "12.345"})
     assert refusal.status == 422 and "ambiguous" in refusal.said["detail"], refusal
-    assert systems["crm"].ask("cases/1/acts", closing | {"amount": 12.345}).status == 200
-    assert [event["amount"] for event in daemon.ctl("case", 1)["events"] if event["kind"] == "close"] == [12.345]
+    assert systems["crm"].ask("cases/1/acts", lost | {"amount": 12.345}).status == 200
+    daemon.stop()
+    with closing(daemon.store_copy(env.folder / "copy.db")) as store:
+        assert store.execute("SELECT amount FROM cases WHERE number = 1").fetchone()[0] == 12.345
 
 
 def test_a_token_reaches_as_far_as_it_says(env: Env) -> None:

@@ -147,20 +147,19 @@ def test_every_role_on_every_route(env: Env) -> None:
     markers = {"N": "Norma", "n": "noisy", "S": "Sully", "s": "smelly", "Q": "Quinn", "q": "quirky"}
     company.start(complaint("Norma", "ana", "noisy"), complaint("Sully", "dan", "smelly"), complaint("Quinn", "quiet", "quirky"))
     routes = (("me",), ("c",), ("cases", "cases?export"), ("board",), ("feedback", "feedback?export"),
-              ("report", "report?export", "report?csv", "report?page=scores", "report?page=scores&export", "board?export", "board?csv"),
-              ("list",), ("digest", "story"))
+              ("report", "report?export", "report?csv", "report?page=scores", "report?page=scores&export", "board?export", "board?csv"))
     table = {
-        "ana":      ("Nn", "Nn", "Nn",   None, None,   None, "",   None),
-        "ben":      ("",   "",   "",     None, None,   None, "",   None),
-        "cara":     ("",   "Nn", "",     None, None,   None, "",   None),
-        "joe":      ("",   "Nn", "Nn",   "Nn", "Nn",   "",   "",   None),
-        "mia":      ("",   "",   "Ss",   "Ss", "Ss",   "",   "",   None),
-        "ines":     ("",   "Nn", "NnSs", "NnSs", "NnSs", "",   "",   None),
-        "otto":     ("",   "N",  "NS",   "NS", None,   "",   "",   None),
-        "rita":     ("",   "",   "",     "",   None,   "",   "",   None),
-        "pam":      ("",   "",   "",     None, "nsq",  None, "",   None),
-        "finn":     (None,) * 8,
-        "stranger": (None,) * 8}
+        "ana":      ("Nn", "Nn", "Nn",   None, None,   None),
+        "ben":      ("",   "",   "",     None, None,   None),
+        "cara":     ("",   "Nn", "",     None, None,   None),
+        "joe":      ("",   "Nn", "Nn",   "Nn", "Nn",   ""),
+        "mia":      ("",   "",   "Ss",   "Ss", "Ss",   ""),
+        "ines":     ("",   "Nn", "NnSs", "NnSs", "NnSs", ""),
+        "otto":     ("",   "N",  "NS",   "NS", None,   ""),
+        "rita":     ("",   "",   "",     "",   None,   ""),
+        "pam":      ("",   "",   "",     None, "nsq",  None),
+        "finn":     (None,) * 6,
+        "stranger": (None,) * 6}
     for who, row in table.items():
         for targets, expected in zip(routes, row, strict=True):
             for target in targets:
@@ -168,6 +167,8 @@ def test_every_role_on_every_route(env: Env) -> None:
                 page = Page(f"{company.url}/{route}/{case_token(company, who, 1) if route == 'c' else token(who)}?{query}")
                 seen = "".join(letter for letter, marker in markers.items() if marker in page.body)
                 assert (page.status, seen) == (404 if expected is None else 200, expected or ""), (who, target, page.status, seen)
+        for route in ("list", "digest", "story"):       # these need the link of one particular message
+            assert Page(f"{company.url}/{route}/{token(who)}").status == (404 if row[0] is None else 410), (who, route)
         menu = {"My work": row[0], "Team": row[3], "Reports": row[5], "Feedback": row[4]}
         assert [link.text for link in company.page(who).links if link.text in menu] == [name for name in menu if menu[name] is not None]
     assert company.page("otto", "cases", "search=noisy").customers() == []
