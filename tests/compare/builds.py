@@ -12,8 +12,8 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 PROGRAMS = ("build/scenario", "build/player", "build/closedloopctl", "build/tests/statements")
-# The last release, with the tests that came before the next change. Every later commit is compared with it by default.
-BASELINE = "0a848f8b"
+# The last commit of the last finished piece of work. intended.py lists the intended differences from it.
+BASELINE = "290d947c"
 
 
 class CannotCompare(Exception):
