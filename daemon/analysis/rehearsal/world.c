@@ -14,14 +14,14 @@
 enum {
         OUTBOX_ROOM = 64,
         EFFORT_MAX = 20000,
-        EFFORT_WITH_OUTAGE_MAX = 10 * EFFORT_MAX, /* A resent message tests its channel each minute, for up to two weeks. */
+        EFFORT_WITH_OUTAGE_MAX = 10 * EFFORT_MAX, /* A failing channel is tried each minute. */
         MEMORY_BYTES_MAX = 8 << 20,
 };
 
 /* Counted, not timed: a story holds or fails alike on every machine. */
 void world_spend(World *w)
 {
-        const int64_t limit = w->has_long_outage ? EFFORT_WITH_OUTAGE_MAX : EFFORT_MAX;
+        const int64_t limit = w->has_outage ? EFFORT_WITH_OUTAGE_MAX : EFFORT_MAX;
         if (w->venue->is_company && (++w->effort > limit || arena_bytes(w->arena) > MEMORY_BYTES_MAX))
                 misspelt(w,
                          "this scenario is too large. Use a few responses over a few weeks, or closedloopctl rehearse");
@@ -66,7 +66,7 @@ static WallTime on_send(void *userdata, const Delivery *d)
         Behaviour *b = behaviour_of(w, d->channel);
         if (w->venue->sends)
                 w->venue->sends(w, d);
-        w->has_long_outage |= d->obstacle == OBSTACLE_RESENT;
+        w->has_outage |= b->fate != FATE_ACCEPTED;
         world_spend(w);
         b->tries++;
         return answer_time(w, d, b);

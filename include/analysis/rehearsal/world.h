@@ -69,7 +69,7 @@ typedef struct World {
         Buffer *said; /* to who has written the story */
         bool is_misspelt; /* it has failed by how it is written, not by what happens */
         int64_t effort;   /* see world_spend() */
-        bool has_long_outage; /* a message has been resent */
+        bool has_outage;  /* a delivery has failed */
         const char *file;
         int line;
         jmp_buf failed;
