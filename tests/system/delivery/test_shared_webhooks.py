@@ -39,11 +39,11 @@ def test_the_configuration_check_says_what_to_add(env: Env) -> None:
         return subprocess.run([DAEMON, "-t", "-c", config], capture_output=True, text=True, check=True).stderr
 
     assert 'channel "main": people cannot record their calls from a team channel' in warnings()
-    config.write_text(config.read_text().replace('"0.6"', '"0.5"'))       # which detects no team channel
+    channel = config.parent / "channels.d" / "main.conf"
+    channel.write_text(channel.read_text().replace("type =", "team = false; type ="))
     assert 'channel "main": people cannot record their calls without shell access to this server; add inbox' in warnings()
     assert "add direct = true" in warnings()
     config.write_text(config.read_text() + f'inbox = {{ address = "{MAILBOX}"; }};\nhours = "24/7";\n')
-    channel = config.parent / "channels.d" / "main.conf"
     channel.write_text(channel.read_text().replace("type =", "direct = true; type ="))
     assert [line.partition(";")[0] for line in warnings().splitlines()] == [
         "groups.csv: warning: no route, territory or policy uses these groups, so they get only cases and tasks that are assigned manually",

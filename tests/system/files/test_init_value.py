@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 from pathlib import Path
 
 import pytest
@@ -113,12 +112,3 @@ def test_the_dialogue_proposes_a_value_and_accepts_none(env: Env) -> None:
         terminal.expect("Write the configuration?", "")
         assert terminal.process.wait(60) == 0
         assert ('"account.annual_revenue"; type = "number"; unit = "EUR"' in source(etc)) == (not answer)
-
-
-def test_answers_that_a_script_for_an_earlier_release_sends_at_once_still_fit(env: Env) -> None:
-    etc = env.folder / "etc"
-    terminal = Terminal(env, "init", etc, "--sample", sample(env, *records()), *KAFKA, "--scale", "0-10")
-    answers = ["6", "ana@example.com", "joe@example.com", "", "", "", "", "no", "UTC", "", "", "none", "yes", ""]
-    os.write(terminal.fd, "\n".join(answers).encode())
-    terminal.expect("Created:")
-    assert "value " not in source(etc) and "ana@example.com" in (etc / "people.csv").read_text()

@@ -26,7 +26,9 @@ def configured(env: Env, name: str, changes: dict, brokers: str = "127.0.0.1:1",
 
 def said(env: Env, given: Any, *options: Any, code: int = 0) -> str:
     """given: answers, or the text of a file; None: they are in Kafka."""
-    done = subprocess.run([CTL, "rehearse", "-c", "new", *map(str, options), "--from", "2021-01-11", *([] if given is None else ["--file", "-"])],
+    start = [] if "--from" in options else ["--from", "2021-01-11"]
+    file = [] if given is None or "--file" in options else ["--file", "-"]
+    done = subprocess.run([CTL, "rehearse", "-c", "new", *map(str, options), *start, *file],
                           input=given if isinstance(given, str) else json.dumps(given, indent=1), cwd=env.folder, encoding="utf-8",
                           capture_output=True, check=False)
     assert done.returncode == code, done.stderr
