@@ -282,6 +282,17 @@ static int clause_cost(const Node *node)
                                                         : 0;
 }
 
+static bool clause_may_ignore_case(const Node *node)
+{
+        return node->kind == NODE_COMPARED && node_is_text(node) && node->field != FIELD_ID &&
+               node->field != FIELD_CUSTOMER;
+}
+
+static bool clause_examines_text(const Node *node)
+{
+        return node->kind != NODE_EXISTS && (node_is_text(node) || node->threats);
+}
+
 static Node *parse_clause(Parser *p)
 {
         size_t start = p->token.start;
@@ -294,8 +305,8 @@ static Node *parse_clause(Parser *p)
         }
         node->written = (Text){ p->source.data + start, p->last_end - start };
         node->cost = clause_cost(node);
-        node->ignores_case = node->property != PROPERTY_NONE || ((p->flags & EXPR_IGNORES_CASE) && clause_heeds(node, EXPR_IGNORES_CASE));
-        node->missing_is_empty = (p->flags & EXPR_MISSING_TEXT_IS_EMPTY) && clause_heeds(node, EXPR_MISSING_TEXT_IS_EMPTY);
+        node->ignores_case = node->property != PROPERTY_NONE || ((p->flags & EXPR_IGNORES_CASE) && clause_may_ignore_case(node));
+        node->missing_is_empty = (p->flags & EXPR_MISSING_TEXT_IS_EMPTY) && clause_examines_text(node);
         *(p->last_clause ? &p->last_clause->next : &p->clauses) = node;
         p->last_clause = node;
         return node;

@@ -82,14 +82,6 @@ static inline bool node_is_text(const Node *node)
         return node->type == FIELD_TYPE_TEXT || node->type == FIELD_TYPE_LIST;
 }
 
-/* Whether the flag applies to this clause. */
-static inline bool clause_heeds(const Node *node, ExprFlag flag)
-{
-        if (flag == EXPR_MISSING_TEXT_IS_EMPTY)
-                return node->kind != NODE_EXISTS && (node_is_text(node) || node->threats);
-        return node->kind == NODE_COMPARED && node_is_text(node) && node->field != FIELD_ID && node->field != FIELD_CUSTOMER;
-}
-
 Value derived_value(const Node *node, Response *r);
 /* The words that made the clause true, or false; its value is known. Returns how many. */
 size_t derived_words(const Node *node, bool is_true, Response *r, Arena *arena, Text ret[static MODEL_WORDS_MAX]);
