@@ -759,6 +759,15 @@ static void message_check(World *w, Text name)
         misspelt(w, "there is no message \"" TEXT_F "\"%s", TEXT_ARG(name), suggestion_text(&nearest, w->arena));
 }
 
+/* RECIPIENT, MESSAGE, [of case N] [with COUNT] [on CHANNEL] [at TIME] */
+typedef struct Wanted {
+        Text recipient, message, channel;
+        Text cases;                 /* absent: any */
+        int64_t case_number, count; /* -1: any */
+        const Text *time;           /* NULL: any */
+        size_t time_count;
+} Wanted;
+
 static Wanted wanted_read(World *w, const StoryLine *line)
 {
         Wanted wanted = { .recipient = line->stars[0], .message = line->stars[1], .case_number = -1, .count = -1 };

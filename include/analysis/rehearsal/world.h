@@ -29,15 +29,6 @@ typedef struct Told {
         bool is_expected;
 } Told;
 
-/* RECIPIENT, MESSAGE, [of case N] [with COUNT] [on CHANNEL] [at TIME] */
-typedef struct Wanted {
-        Text recipient, message, channel;
-        Text cases;                 /* absent: any */
-        int64_t case_number, count; /* -1: any */
-        const Text *time;           /* NULL: any */
-        size_t time_count;
-} Wanted;
-
 /* When a receiver that takes its time will have answered this message, also if it is sent again after a restart. */
 typedef struct Slow {
         Text key;

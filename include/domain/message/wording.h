@@ -127,7 +127,6 @@ extern const size_t WORDING_NAME_COUNT;
  * English: a room has many readers. */
 Text wording_default(Message message, bool is_shared, const Language *language);
 
-
 typedef struct Wording {
         Text title;
         Text body;
