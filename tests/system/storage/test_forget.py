@@ -78,6 +78,7 @@ def test_a_customer_is_exported_and_forgotten_and_stays_so_when_kafka_is_read_ag
     mail = {"name": "mail", "type": "email", "smtp": f"smtp://127.0.0.1:{receivers.ports['smtp']}", "from": "loop@example.com",
             "tls": "none", "private_network": True}
     receivers.smtp("END", {"reply": "554 5.7.1 refused: Marta"})
+    receivers.http("/hook/ana", {"status": 200, "delay": 2})       # An earlier acceptance would cancel the mail's second attempt.
     daemon = env.daemon(env.config(kafka, topic, receivers, {
         "closedloopd.conf": {"kafka.acts": acts, "kafka.events": events, "operators": ["joe"], "outcomes": {"causes": []}},
         "channels.d/mail.conf": {"channel": mail},
