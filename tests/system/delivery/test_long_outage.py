@@ -62,9 +62,8 @@ class Company:
 
     def restart(self, delay):
         self.elapsed += delay
-        shift = self.elapsed / timedelta(microseconds=1)
         for clock in self.clocks:
-            clock.set(wall_us=shift, boot_us=shift, is_synchronised=1)
+            clock.run_ahead(self.elapsed)
         for daemon in self.daemons:
             daemon.start(is_ready=False)
         for daemon in self.daemons:

@@ -52,8 +52,7 @@ class Company:
 
     def next_working_day(self) -> None:
         self.now = self.now.replace(hour=16, minute=0) + timedelta(days={4: 3, 5: 2}.get(self.now.weekday(), 1))
-        shift = (self.now - datetime.now(UTC)) / timedelta(microseconds=1)
-        self.clock.set(wall_us=shift, boot_us=shift)
+        self.clock.run_ahead(self.now - datetime.now(UTC))
         eventually(self.is_day_done, "the day's steps are taken")
 
     def summaries(self) -> int:

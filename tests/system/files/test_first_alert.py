@@ -109,8 +109,7 @@ def test_the_readmes_configuration_escalates_whatever_compatibility_says(env: En
     monday += timedelta(days=7 - monday.weekday())
 
     def advance(at: datetime) -> None:
-        shift = (at - datetime.now(UTC)) / timedelta(microseconds=1)
-        clock.set(wall_us=shift, boot_us=shift, is_synchronised=1)
+        clock.run_ahead(at - datetime.now(UTC))
 
     def is_idle() -> bool:
         return not daemon.ctl("status")["outbox"]["on_their_way"]

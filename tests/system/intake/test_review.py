@@ -42,7 +42,7 @@ def await_next_working_day(env: Env, daemon: Daemon) -> None:
 def restart_later(env: Env, daemon: Daemon, delay: timedelta) -> None:
     assert daemon.stop() == 0
     faults = Faults(env.folder)
-    faults.set(wall_us=(shift := delay / timedelta(microseconds=1)), boot_us=shift, is_synchronised=1)
+    faults.run_ahead(delay)
     daemon.environment |= faults.environment
     daemon.start()
 

@@ -3,6 +3,7 @@
 import mmap
 import struct
 import subprocess
+from datetime import timedelta
 from pathlib import Path
 
 
@@ -25,6 +26,11 @@ class Faults:
         for name, value in wishes.items():
             struct.pack_into("q", data, 8 * self.PLACES.index(name), int(value))
         self.map[:] = data
+
+    def run_ahead(self, lead: timedelta) -> None:
+        """Both clocks are so far ahead of the real ones, as if that time had passed."""
+        microseconds = lead / timedelta(microseconds=1)
+        self.set(wall_us=microseconds, boot_us=microseconds, is_synchronised=1)
 
     def clock(self, seconds: float) -> None:
         """The wall clock is wrong by so much from now on."""
