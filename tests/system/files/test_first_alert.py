@@ -126,9 +126,10 @@ def test_the_readmes_configuration_escalates_whatever_compatibility_says(env: En
     eventually(lambda: staff_mails() and is_idle() and daemon.ctl("deliveries", "--case", 1)[0]["state"] == "accepted", "the alert is accepted")
     expected = staff_mails()
     assert expected == ["ana: Call Marta Reis by Tue 10:00 (#1)"]
+    # Steps that are due together are merged, so each jump ends well between two due times.
     for hours, mails in (
-            (6, ["ana: Reminder: call Marta Reis by Tue 10:00 (#1)", "joe: Can you help Ana Lima contact Marta Reis? (#1)",
-                 "ana: Still to call: Marta Reis, by Tue 10:00 (#1)"]),
+            (5, ["ana: Reminder: call Marta Reis by Tue 10:00 (#1)"]),
+            (6.5, ["joe: Can you help Ana Lima contact Marta Reis? (#1)", "ana: Still to call: Marta Reis, by Tue 10:00 (#1)"]),
             (25, ["ana: Overdue: call Marta Reis (#1)", "joe: Escalation: no attempt to call Marta Reis (#1)"]),
             (48.5, ["joe: Your team: 1 overdue", "ana: Overdue: call Marta Reis (#1)"])):
         advance(monday + timedelta(hours=hours))
