@@ -52,6 +52,7 @@ OUTSIDE = {
     "test_fatal_notice:test_a_container_relies_on_its_runtime_folder_only_if_that_survives_a_restart": "it mounts the daemon's state folder read-only, in a namespace of its own",
     "test_fatal_notice:test_a_second_daemon_that_is_started_by_mistake_reports_nothing": "it starts a second daemon by hand",
     "test_table_memory": "they start the daemon through prlimit",
+    "test_overdue_memory": "they start the daemon through prlimit",
     "test_load_memory": "they start the daemon through prlimit, or in a control group of their own",
     "test_check": "closedloopd -t is run by hand, by whoever edits the configuration",
     "test_pressure:test_without_file_descriptors_the_loop_rests_and_status_still_answers":
