@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import json
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 
 import pytest
 from files.test_inputs import run
 from harness.chats import page
-from harness.core import DAEMON, Env, Skipped, eventually, instant_text, person
+from harness.core import DAEMON, Env, Skipped, eventually, instant_text, person, raw_line
 from harness.outbound import smtp_channel
-from mocks.fault_time import Faults
+from mocks.fault_time import FUTURE_RECORDS, Faults, next_monday
 
 # This limit counts each thread's whole stack, used or not, so the stacks are kept small.
 LIMITED = ("prlimit", f"--data={64 << 20}", f"--stack={256 << 10}")
@@ -28,22 +28,23 @@ class Company:
         if "asan" in run("ldd", DAEMON).stdout:
             raise Skipped("the address sanitizer needs more memory than the limit")
         self.kafka, self.receivers, self.clock = env.kafka(), env.receivers(smtp=0), Faults(env.folder)
-        self.topic, self.cases, self.now = env.topic(self.kafka), cases, datetime.now(UTC)
+        self.topic, self.cases, self.now = env.topic(self.kafka, **FUTURE_RECORDS), cases, next_monday("UTC")
         self.daemon = env.daemon(env.config(self.kafka, self.topic, None, {
             "closedloopd.conf": {"web": page(env), "groups": None}, "groups.csv": None,
             "channels.d/hooks.conf": {"channels": ({"name": "mail"} | smtp_channel(self.receivers),)},
             "policies.d/one-day.conf": {"policy.ladder": LADDER},
             "people.csv": [person("joe", "Joe Marsh", **OFFICE), *(person(rep, rep.title(), manager="joe", **OFFICE) for rep in REPS)],
             "territories.csv": [{"territory": rep, "owner": rep} for rep in REPS]}), LIMITED)
-        self.clock.set(is_synchronised=1)
+        self.clock.run_to(self.now)
         self.daemon.environment |= self.clock.environment
         self.daemon.start()
 
     def complain(self) -> None:
-        self.kafka.produce_lines(self.topic, [json.dumps({
+        responses = [json.dumps({
             "response_id": f"r{number}", "submitted_at": instant_text(self.now), "customer": {"id": f"c{number}", "name": f"Customer {number}"},
             "account": {"territory": REPS[number % len(REPS)]}, "answers": {"nps": 2, "reason": "The boiler still leaks."}})
-            for number in range(self.cases)])
+            for number in range(self.cases)]
+        self.kafka.produce_raw(self.topic, [raw_line(response.encode(), at_ms=int(self.now.timestamp() * 1000)) for response in responses])
         eventually(lambda: self.daemon.metric("closedloop_cases", 'state="open"') == self.cases, "each response has a case")
 
     def is_day_done(self) -> bool:
@@ -51,8 +52,8 @@ class Company:
         return self.daemon.ctl("case", self.cases)["case"]["due_at"] > instant_text(self.now) and not self.daemon.ctl("status")["outbox"]["on_their_way"]
 
     def next_working_day(self) -> None:
-        self.now = self.now.replace(hour=16, minute=0) + timedelta(days={4: 3, 5: 2}.get(self.now.weekday(), 1))
-        self.clock.run_ahead(self.now - datetime.now(UTC))
+        self.now = self.now.replace(hour=16) + timedelta(days=3 if self.now.weekday() == 4 else 1)
+        self.clock.run_to(self.now)
         eventually(self.is_day_done, "the day's steps are taken")
 
     def summaries(self) -> int:

@@ -7,14 +7,13 @@ import re
 import shutil
 import textwrap
 from datetime import UTC, datetime, timedelta
-from zoneinfo import ZoneInfo
 
 import pytest
 from harness.chats import CHATS
 from harness.core import CTL, ROOT, Daemon, Env, Skipped, eventually, free_port, libconfig, raw_line, signature_is_right
 from harness.forms import Browser, Page
 from intake.test_kafka_managed import committed
-from mocks.fault_time import Faults
+from mocks.fault_time import FUTURE_RECORDS, Faults, next_monday
 
 from files.test_init import Terminal, init, responses, sample
 from files.test_inputs import run
@@ -85,7 +84,7 @@ def readme_start(env: Env, first_line: str = "") -> tuple[Installation, Daemon]:
     (site.etc / "people.csv").write_text(textwrap.dedent(re.search(r"`people.csv`.*\n\n((?:    .*\n)+)", readme)[1]))
     site.main.write_text(first_line + re.sub(" +", " ", re.search(r"(?s)```cfg\n(.*?)```", readme)[1]))
     site.edit("kafka.example.com:9092", site.kafka.bootstrap)
-    site.topic = env.topic(site.kafka, suffix="shifted", **{"message.timestamp.after.max.ms": 30 * 86400 * 1000})     # for a shifted clock
+    site.topic = env.topic(site.kafka, suffix="shifted", **FUTURE_RECORDS)
     site.edit("survey-responses", site.topic)
     site.edit("smtp://127.0.0.1:25", site.smtp)
     site.edit('"https://loop.example.com"', f'"{site.url}"; listen = "127.0.0.1:{site.port}"')
@@ -104,12 +103,7 @@ def test_the_readmes_configuration_alerts_and_records_a_call(env: Env) -> None:
 @pytest.mark.parametrize("first_line", ["", 'compatibility = "0.5";\n', 'compatibility = "0.6";\n'], ids=["none", "0.5", "0.6"])
 def test_the_readmes_configuration_escalates_whatever_compatibility_says(env: Env, first_line: str) -> None:
     site, daemon = readme_start(env, first_line)
-    clock = Faults(env.folder)
-    monday = datetime.now(ZoneInfo("Europe/London")).replace(hour=10, minute=0)
-    monday += timedelta(days=7 - monday.weekday())
-
-    def advance(at: datetime) -> None:
-        clock.run_ahead(at - datetime.now(UTC))
+    clock, monday = Faults(env.folder), next_monday("Europe/London")
 
     def is_idle() -> bool:
         return not daemon.ctl("status")["outbox"]["on_their_way"]
@@ -118,7 +112,7 @@ def test_the_readmes_configuration_escalates_whatever_compatibility_says(env: En
         return [f"{record['to'][0][:3]}: {mail['Subject']}" for record, mail in site.receivers.mails() if not mail["Subject"].startswith("closedloopd")]
 
     assert daemon.stop() == 0
-    advance(monday)
+    clock.run_to(monday)
     daemon.environment |= clock.environment
     daemon.start()
     response = {"id": "r-1", "customer_id": "", "name": "Marta Reis", "phone": "+44 20 7946 0958", "score": 6}
@@ -132,7 +126,7 @@ def test_the_readmes_configuration_escalates_whatever_compatibility_says(env: En
             (6.5, ["joe: Can you help Ana Lima contact Marta Reis? (#1)", "ana: Still to call: Marta Reis, by Tue 10:00 (#1)"]),
             (25, ["ana: Overdue: call Marta Reis (#1)", "joe: Escalation: no attempt to call Marta Reis (#1)"]),
             (48.5, ["joe: Your team: 1 overdue", "ana: Overdue: call Marta Reis (#1)"])):
-        advance(monday + timedelta(hours=hours))
+        clock.run_to(monday + timedelta(hours=hours))
         expected += mails
         eventually(lambda expected=expected: len(staff_mails()) >= len(expected) and is_idle(), f"the mail of hour {hours} has arrived")
         assert sorted(staff_mails()) == sorted(expected)

@@ -3,8 +3,18 @@
 import mmap
 import struct
 import subprocess
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
+from zoneinfo import ZoneInfo
+
+# Without this topic setting, a broker refuses the records of a producer whose clock runs ahead.
+FUTURE_RECORDS = {"message.timestamp.after.max.ms": 30 * 86400 * 1000}
+
+
+def next_monday(zone: str) -> datetime:
+    """10:00 on the next Monday: a start that does not depend on the machine's weekday or hour."""
+    today = datetime.now(ZoneInfo(zone)).replace(hour=10, minute=0, second=0, microsecond=0)
+    return today + timedelta(days=7 - today.weekday())
 
 
 class Faults:
@@ -31,6 +41,10 @@ class Faults:
         """Both clocks are so far ahead of the real ones, as if that time had passed."""
         microseconds = lead / timedelta(microseconds=1)
         self.set(wall_us=microseconds, boot_us=microseconds, is_synchronised=1)
+
+    def run_to(self, instant: datetime) -> None:
+        """The shifted clocks move in whole seconds, so they may show up to one second less."""
+        self.run_ahead(instant - datetime.now(UTC))
 
     def clock(self, seconds: float) -> None:
         """The wall clock is wrong by so much from now on."""
