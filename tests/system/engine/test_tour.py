@@ -7,6 +7,7 @@ import importlib.util
 import re
 import signal
 import subprocess
+from pathlib import Path
 
 from harness.chats import page, secret_file
 from harness.core import ROOT, Env, answers, eventually
@@ -21,6 +22,15 @@ def tour_steps(section: str) -> list[tuple[str, str]]:
     module = importlib.util.module_from_spec(spec)
     loader.exec_module(module)
     return module.tour(section)
+
+
+def debuggable_daemon() -> Path:
+    """An optimised build inlines and reorders the steps, so only a quick build is reused."""
+    flags = ROOT / "build" / "flags"
+    is_quick = flags.exists() and "-DCLOSEDLOOP_QUICK" in flags.read_text(encoding="utf-8")
+    option, program = ("QUICK=1", "build/tests/closedloopd") if is_quick else ("VARIANT=debug", "build/debug/tests/closedloopd")
+    subprocess.run(["make", "-s", option, program], cwd=ROOT, stdout=subprocess.DEVNULL, check=True)
+    return ROOT / program
 
 
 def test_the_path_of_a_response_names_every_stage_and_step():
@@ -48,8 +58,7 @@ def test_a_response_an_escalation_and_a_request_take_the_documented_steps_in_the
         {"after": "window", "tell": ["manager"], "message": "window-missed", "at": "any time", "repeat": "1 day"})}
     daemon = env.daemon(env.config(kafka, topic, receivers, {
         "policies.d/one-day.conf": policy, "closedloopd.conf": {"web": web, "api": {"tokens": (token,)}}}))
-    daemon.program = ROOT / "build" / "tests" / "closedloopd"
-    subprocess.run(["make", "-s", "QUICK=1", "build/tests/closedloopd"], cwd=ROOT, stdout=subprocess.DEVNULL, check=True)
+    daemon.program = debuggable_daemon()
     daemon.start()
     eventually(lambda: daemon.ctl("status")["kafka"]["partitions"], "the partition has its place")
     assert daemon.process
