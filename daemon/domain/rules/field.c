@@ -92,11 +92,14 @@ FieldId field_meant(Text name)
         return FIELD_KNOWN_MAX;
 }
 
-Erasure field_erased_with(FieldId field, bool has_text)
+Erasure field_erased_with(FieldId field, FieldType type, bool is_statistic)
 {
         bool is_for_figures = field == FIELD_SUBMITTED || field == FIELD_TERRITORY || field == FIELD_DEPARTMENT ||
                               field == FIELD_TOUCHPOINT || field == FIELD_LANGUAGE;
-        return field == FIELD_COMMENT ? ERASURE_COMMENTS : has_text && !is_for_figures ? ERASURE_PERSON : ERASURE_NONE;
+        const bool is_kept_number = type == FIELD_TYPE_NUMBER && (is_statistic || field < FIELD_KNOWN_MAX);
+        if (field == FIELD_COMMENT)
+                return ERASURE_COMMENTS;
+        return is_for_figures || is_kept_number || type == FIELD_TYPE_FLAG ? ERASURE_NONE : ERASURE_PERSON;
 }
 
 bool field_find(const FieldTable *table, Text name, FieldId *ret)

@@ -277,6 +277,7 @@ static void parts_load(void *userdata)
                 load_rules,
                 load_routes,
                 load_reports,
+                load_kept_numbers,
                 load_drill,
                 load_customer_messages,
                 load_templates,

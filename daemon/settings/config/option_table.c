@@ -650,8 +650,8 @@ const Option OPTIONS[] = {
           .sentence = "URL that the labelled field links to, with {{value}} for its value" },
         { "source.fields.*.unit", OPTION_TEXT, .sentence = "unit for display, such as EUR" },
         { "source.fields.*.erased_with", OPTION_CHOICE, "nothing|comments|people",
-          .sentence = "retention period that erases the field; by default \"people\" for custom text, and "
-                      "\"nothing\" for numbers" },
+          .sentence = "retention period that erases the field; by default \"people\" for custom text and numbers, and "
+                      "\"nothing\" for flags, numbers with a scale and reports.value" },
         { "source.fields.*.labels", OPTION_GROUPS, "label", .sentence = "mapping from answer labels to numbers" },
         { "source.fields.*.labels.label", OPTION_TEXT, .is_required = true, .sentence = "label in the record" },
         { "source.fields.*.labels.number", OPTION_NUMBER, .is_required = true,

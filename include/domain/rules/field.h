@@ -77,8 +77,9 @@ const KnownField *field_known(FieldId field);
 /* The one that somebody meant who wrote "customer_id", "Customer" or "client"; FIELD_KNOWN_MAX: none. */
 FieldId field_meant(Text name);
 
-/* With what it goes unless its source says so: a text that we do not know may say who somebody is. */
-Erasure field_erased_with(FieldId field, bool has_text);
+/* Returns the erasure that removes the field unless its source says otherwise. A custom text or number may identify
+ * somebody. A flag does not, and neither does a number that is a statistic, such as a rating on a scale. */
+Erasure field_erased_with(FieldId field, FieldType type, bool is_statistic);
 
 FieldTable field_table_known(void);
 bool field_find(const FieldTable *table, Text name, FieldId *ret);

@@ -83,6 +83,8 @@ struct Loader {
         bool is_incomplete[SECTION_MAX];
         uint64_t mapped_fields, unsure_fields; /* bit n: a source gives field n; it does with an error */
         FieldRange ranges[FIELDS_MAX];         /* of each field over all sources */
+        FieldPlace **personal_numbers;         /* the number fields that are erased with the customer by default */
+        size_t personal_number_count, personal_number_capacity;
         /* Beside the arrays of the configuration: where each comes from. */
         const RosterRow *person_rows;
         const RosterRow *territory_rows;
@@ -179,6 +181,8 @@ void load_quiet(Loader *l);
 void load_rules(Loader *l);
 void load_routes(Loader *l);
 void load_reports(Loader *l);
+void load_kept_numbers(Loader *l);
+void loader_note_default_erasure(Loader *l, FieldPlace *place); /* for load_kept_numbers(), which may change the place */
 void load_drill(Loader *l);
 void load_customer_messages(Loader *l);
 const char *page_fault(Loader *l, Text url); /* why links cannot begin with it; NULL: they can */

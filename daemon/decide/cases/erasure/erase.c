@@ -32,14 +32,22 @@ bool response_comments_are_erased(const ResponseRow *row)
         return text_is(row->trail, TRAILS[ERASURE_COMMENTS]);
 }
 
+static FieldType stored_type(const JsonValue *value)
+{
+        if (json_type(value) == JSON_BOOL)
+                return FIELD_TYPE_FLAG;
+        return json_type(value) == JSON_TEXT || json_type(value) == JSON_ARRAY ? FIELD_TYPE_TEXT : FIELD_TYPE_NUMBER;
+}
+
 /* Of a field that the configuration has no more, only what was stored is known. */
 bool field_is_erased(const Config *config, Text source, Text name, const JsonValue *value, Erasure erasure)
 {
         const Source *found = config_source(config, source);
         FieldId field = FIELD_KNOWN_MAX;
-        const FieldPlace *place = field_find(&config->fields, name, &field) && found ? found->place_of[field] : NULL;
-        bool has_text = json_type(value) == JSON_TEXT || json_type(value) == JSON_ARRAY;
-        Erasure with = place ? place->erased_with : field_erased_with(field, has_text);
+        const bool is_known = field_find(&config->fields, name, &field);
+        const FieldPlace *place = is_known && found ? found->place_of[field] : NULL;
+        const bool is_statistic = is_known && (config->fields.fields[field].has_scale || field == config->reports.value);
+        Erasure with = place ? place->erased_with : field_erased_with(field, stored_type(value), is_statistic);
         return with != ERASURE_NONE && with <= erasure;
 }
 

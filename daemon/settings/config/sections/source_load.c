@@ -113,7 +113,7 @@ static void erased_with_read(Loader *l, const Setting *s, FieldType type, FieldP
         static const char *const words[ERASURE_MAX] = { "nothing", "comments", "people" };
         const Setting *with = setting_get(s, "erased_with");
         place->erased_with = with ? (Erasure)text_index(with->text, words, COUNT_OF(words))
-                                  : field_erased_with(place->field, type == FIELD_TYPE_TEXT || type == FIELD_TYPE_LIST);
+                                  : field_erased_with(place->field, type, place->has_scale);
         if (with && (place->field <= FIELD_CUSTOMER || place->field == FIELD_TERRITORY))
                 setting_error(l, with, "field %s is part of the case, so its retention cannot be changed",
                               quoted(l, s->name));
@@ -264,6 +264,8 @@ static void places_read(Loader *l, const Setting *group, Source *source)
                         continue;
                 }
                 range_widen(l, place);
+                if (!setting_get(s, "erased_with"))
+                        loader_note_default_erasure(l, place);
                 source->place_of[place->field] = place;
                 source->place_count++;
                 has_score |= l->config->fields.fields[place->field].type == FIELD_TYPE_NUMBER;
