@@ -65,12 +65,13 @@ static Text retainable_field_text(Response *r, FieldId field)
         return name_truncate(measure_may_keep(r, field) ? response_text(r, field) : TEXT_NONE);
 }
 
-/* Returns the pattern of the matching row in territories.csv. Only that is kept for an anonymous response, because
- * free text could identify its author. */
-static Text territory_row_pattern(const Config *config, Text written, WallTime now)
+/* Scores count under the row in territories.csv. Without that table they count under the territory as it was written,
+ * except for an anonymous response, because free text could identify its author. */
+static Text counted_territory(const Config *config, Response *r, WallTime now)
 {
-        const Territory *row = roster_territory(&config->roster, written, now);
-        return row ? row->pattern : TEXT_NONE;
+        if (config->roster.territory_count == 0 && !response_text(r, FIELD_CUSTOMER).data)
+                return TEXT_NONE;
+        return roster_retained_territory(&config->roster, retainable_field_text(r, FIELD_TERRITORY), now, now);
 }
 
 static void names_copy(ScoreCell *cell, Arena *arena)
@@ -100,14 +101,12 @@ static int64_t response_day(const Config *config, Response *r, WallTime now)
 static ScoreCell cell_make(const Config *config, Response *r, WallTime now, Arena *arena)
 {
         const Party owner = route_party(&config->routes, &config->roster, r, now, r->arena);
-        const Text territory = retainable_field_text(r, FIELD_TERRITORY);
         ScoreCell cell = {
                 .day = response_day(config, r, now),
                 .source = r->source->name,
                 .unit = party_unit(&config->roster, owner, now),
                 .owner = party_id(owner),
-                .territory = response_text(r, FIELD_CUSTOMER).data ? territory
-                                                                   : territory_row_pattern(config, territory, now),
+                .territory = counted_territory(config, r, now),
                 .department = retainable_field_text(r, FIELD_DEPARTMENT),
         };
         names_copy(&cell, arena);

@@ -68,12 +68,12 @@ static int wait_on(const Txn *tx, AgeingRow row, WallTime since)
 }
 
 /* A case with many answers takes many steps. Gives how many rows this one has looked at. */
-static int rows_erase(Txn *tx, RetentionJob *job, const AgeingRow *row, Erasure erasure, WallTime before)
+static int rows_erase(Txn *tx, RetentionJob *job, const AgeingRow *row, const Case *c, Erasure erasure, WallTime before)
 {
         Erasing *e = &job->erasing;
         if (e->is_done || e->case_number != row->number || e->before.us != before.us)
                 *e = (Erasing){ row->number, erasure, before, .oldest_left = WALL_NEVER };
-        int count = case_erase_rows(tx, e, row->source), r = count >= 0 && e->is_done ? wait_on(tx, *row, e->oldest_left) : 0;
+        int count = case_erase_rows(tx, e, c), r = count >= 0 && e->is_done ? wait_on(tx, *row, e->oldest_left) : 0;
         return r < 0 ? r : count;
 }
 
@@ -89,16 +89,15 @@ static int case_age(Txn *tx, RetentionJob *job, const AgeingRow *row, WallTime b
                 return wait_on(tx, *row, before);
         if (row->kind == AGEING_COMMENTS)
                 return case_is_forgotten(&c) ? wait_on(tx, *row, WALL_NEVER)
-                                             : rows_erase(tx, job, row, ERASURE_COMMENTS, before);
+                                             : rows_erase(tx, job, row, &c, ERASURE_COMMENTS, before);
         if (!case_is_forgotten(&c)) {
                 r = store_case_answered_at(tx->store, c.number, &answered_at);
                 if (r >= 0 && answered_at.us >= before.us)
                         return wait_on(tx, *row, answered_at);
                 if (r >= 0)
-                        r = case_anonymise(tx, c.number,
-                                           row->kind == AGEING_ASKED ? TEXT("administrator") : TEXT("clock"));
+                        r = case_anonymise(tx, &c, row->kind == AGEING_ASKED ? TEXT("administrator") : TEXT("clock"));
         }
-        return r < 0 ? r : rows_erase(tx, job, row, ERASURE_PERSON, WALL_NEVER);
+        return r < 0 ? r : rows_erase(tx, job, row, &c, ERASURE_PERSON, WALL_NEVER);
 }
 
 static int letter_age(const Txn *tx, const AgeingRow *row)

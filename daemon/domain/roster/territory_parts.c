@@ -306,3 +306,13 @@ const Territory *roster_territory(const Roster *roster, Text territory, WallTime
 {
         return roster_territory_item(roster, territory, at, &(Text){ 0 });
 }
+
+Text roster_retained_territory(const Roster *roster, Text territory, WallTime then, WallTime now)
+{
+        if (roster->territory_count == 0)
+                return territory;
+        const Territory *row = roster_territory(roster, territory, then);
+        if (!row && then.us != now.us)
+                row = roster_territory(roster, territory, now);
+        return row ? row->pattern : TEXT_NONE;
+}

@@ -328,6 +328,14 @@ int store_event_rewrite(Store *store, const EventRow *row)
                              VALUES(V_INTEGER(row->case_number), V_INTEGER(row->sequence)));
 }
 
+STATEMENT(SQL_CASE_TERRITORY_REPLACE, KEYED, "UPDATE cases SET territory = ? WHERE number = ?");
+
+int store_case_territory_replace(Store *store, int64_t case_number, Text territory)
+{
+        return statement_run(store->db, &SQL_CASE_TERRITORY_REPLACE, NULL,
+                             VALUES(V_TEXT(territory), V_INTEGER(case_number)));
+}
+
 STATEMENT(SQL_DELIVERIES_DROP, KEYED,
           "UPDATE delivery " SET_DROPPED " WHERE case_number = ? AND +" IS_PENDING);
 

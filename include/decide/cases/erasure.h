@@ -72,7 +72,8 @@ typedef struct Erasing {
         bool is_done;
 } Erasing;
 
-/* Erases the customer's identity from the case and its newest response, and closes the case for good. */
-int case_anonymise(Txn *tx, int64_t case_number, Text by) MUST_CHECK;
+/* Erases the customer's identity from the case and its newest response, and closes the case for good. Of *c,
+ * only the territory is updated. Call case_erase_rows() in the same transaction, which rewrites the first event. */
+int case_anonymise(Txn *tx, Case *c, Text by) MUST_CHECK;
 /* Erases the case's next responses and events, and returns how many rows it has processed. */
-int case_erase_rows(Txn *tx, Erasing *e, Text source) MUST_CHECK;
+int case_erase_rows(Txn *tx, Erasing *e, const Case *c) MUST_CHECK;

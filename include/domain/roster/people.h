@@ -135,6 +135,9 @@ bool group_has(const Group *group, Text person); /* NULL: nobody is in it */
 const Territory *roster_territory(const Roster *roster, Text territory, WallTime at);
 /* The same, with the item of the row that matched. */
 const Territory *roster_territory_item(const Roster *roster, Text territory, WallTime at, Text *ret_item);
+/* Returns what statistics may keep of a territory that was given at `then`, which may be a full postcode: the pattern
+ * of the row that matched then, or else now. It is absent if no row matches. Without a table, it is the territory. */
+Text roster_retained_territory(const Roster *roster, Text territory, WallTime then, WallTime now);
 
 /* Somebody who can own a case: a person, or a group. Both NULL: nobody. */
 typedef struct Party {

@@ -81,6 +81,8 @@ void case_event_erase(CaseEvent *event, Arena *arena);
  * the caller has erased. */
 int store_response_erase(Store *store, const ResponseRow *row) MUST_CHECK;
 int store_event_rewrite(Store *store, const EventRow *row) MUST_CHECK;
+/* Replaces the case's territory. The caller rewrites the case's first event too, so that the events still replay. */
+int store_case_territory_replace(Store *store, int64_t case_number, Text territory) MUST_CHECK;
 int store_dead_letter_erase(Store *store, int64_t row) MUST_CHECK;
 /* Clears the note and detail of the case's deliveries that are no longer pending. */
 int store_deliveries_erase(Store *store, int64_t case_number) MUST_CHECK;

@@ -51,6 +51,31 @@ bool field_is_erased(const Config *config, Text source, Text name, const JsonVal
         return with != ERASURE_NONE && with <= erasure;
 }
 
+/* Returns what remains of a territory once the customer is erased; absent: nothing. */
+static Text territory_left(const Txn *tx, Text source_name, Text territory, WallTime given_at)
+{
+        const Source *source = config_source(tx->config, source_name);
+        const FieldPlace *place = source ? source->place_of[FIELD_TERRITORY] : NULL;
+        if (place && place->erased_with == ERASURE_PERSON)
+                return TEXT_NONE;
+        return roster_retained_territory(&tx->config->roster, territory, given_at, tx->now);
+}
+
+static void field_left_write(const Txn *tx, const ResponseRow *row, JsonWalk field, Erasure erasure, JsonWriter *left)
+{
+        if (field_is_erased(tx->config, row->source, field.key, field.value, erasure))
+                return;
+        const char *territory = field_known(FIELD_TERRITORY)->name;
+        if (erasure != ERASURE_PERSON || !text_is(field.key, territory)) {
+                json_key_text(left, field.key);
+                value_copy(field.value, left);
+                return;
+        }
+        const Text kept = territory_left(tx, row->source, json_text(field.value), row->recorded_at);
+        if (kept.data)
+                json_field_text(left, territory, kept);
+}
+
 static Text fields_left(const Txn *tx, const ResponseRow *row, Erasure erasure)
 {
         const JsonValue *fields = NULL;
@@ -59,10 +84,7 @@ static Text fields_left(const Txn *tx, const ResponseRow *row, Erasure erasure)
         json_open(&left, '{');
         if (json_read_in(tx->arena, row->fields, &fields) == JSON_FAULT_NONE)
                 for (JsonWalk walk = json_walk(fields); json_next(&walk);)
-                        if (!field_is_erased(tx->config, row->source, walk.key, walk.value, erasure)) {
-                                json_key_text(&left, walk.key);
-                                value_copy(walk.value, &left);
-                        }
+                        field_left_write(tx, row, walk, erasure, &left);
         json_close(&left, '}');
         return buffer_text(&b);
 }
@@ -121,7 +143,15 @@ static bool correction_erase(const Txn *tx, Erasing *e, Text source_name, CaseEv
         return is_changed;
 }
 
-static int event_erase(const Txn *tx, Erasing *e, Text source, EventRow *row)
+/* The first event gave the case its territory, and must go on doing so whatever has become of territories.csv. */
+static Text event_territory_left(const Txn *tx, const Case *c, const EventRow *row)
+{
+        if (row->sequence == 1)
+                return c->territory;
+        return territory_left(tx, row->event.source, row->event.territory, row->event.at);
+}
+
+static int event_erase(const Txn *tx, Erasing *e, const Case *c, EventRow *row)
 {
         CaseEvent *event = &row->event;
         Text cause = config_cause(tx->config, event->cause);
@@ -130,7 +160,8 @@ static int event_erase(const Txn *tx, Erasing *e, Text source, EventRow *row)
         if (e->erasure == ERASURE_PERSON) {
                 case_event_erase(event, tx->arena);
                 event->cause = cause;
-        } else if (!correction_erase(tx, e, source, event) && !has_note && event->follow_ups.count == 0) {
+                event->territory = event_territory_left(tx, c, row);
+        } else if (!correction_erase(tx, e, c->source, event) && !has_note && event->follow_ups.count == 0) {
                 return 0;
         }
         if (has_note)
@@ -141,21 +172,21 @@ static int event_erase(const Txn *tx, Erasing *e, Text source, EventRow *row)
         return store_event_rewrite(tx->store, row);
 }
 
-static int events_erase(const Txn *tx, Erasing *e, Text source)
+static int events_erase(const Txn *tx, Erasing *e, const Case *c)
 {
         EventRow *rows;
         int count = store_events_after(tx->store, e->case_number, e->sequence, ROWS_AT_ONCE, tx->arena, &rows);
         int r = count;
         for (int i = 0; i < count && r >= 0; i++) {
                 e->sequence = rows[i].sequence;
-                r = event_erase(tx, e, source, &rows[i]);
+                r = event_erase(tx, e, c, &rows[i]);
         }
         return r < 0 ? r : count;
 }
 
-int case_erase_rows(Txn *tx, Erasing *e, Text source)
+int case_erase_rows(Txn *tx, Erasing *e, const Case *c)
 {
-        int responses = responses_erase(tx, e), events = responses < 0 ? responses : events_erase(tx, e, source);
+        int responses = responses_erase(tx, e), events = responses < 0 ? responses : events_erase(tx, e, c);
         if (events < 0)
                 return events;
         e->is_done = responses < ROWS_AT_ONCE && events < ROWS_AT_ONCE;
@@ -182,12 +213,22 @@ static int forget_decide(Txn *tx, Subject *s, Text by)
         return r < 0 ? r : case_apply(tx, s, &event, &outcome);
 }
 
-/* The newest answer first: messages that say that it is over are made of it. */
-int case_anonymise(Txn *tx, int64_t case_number, Text by)
+static int case_territory_erase(const Txn *tx, Case *c)
 {
+        c->territory = territory_left(tx, c->source, c->territory, c->opened_at);
+        return store_case_territory_replace(tx->store, c->number, c->territory);
+}
+
+/* The newest answer first: messages that say that it is over are made of it. */
+int case_anonymise(Txn *tx, Case *c, Text by)
+{
+        const int64_t case_number = c->number;
         Subject s;
         ResponseRow newest;
-        int r = store_response_of_case(tx->store, case_number, tx->arena, &newest);
+        int r = case_territory_erase(tx, c);
+        if (r < 0)
+                return r;
+        r = store_response_of_case(tx->store, case_number, tx->arena, &newest);
         if (r >= 0)
                 r = response_erase(tx, newest, ERASURE_PERSON);
         if (r >= 0 || r == -ENOENT)

@@ -114,7 +114,10 @@ static void erased_with_read(Loader *l, const Setting *s, FieldType type, FieldP
         const Setting *with = setting_get(s, "erased_with");
         place->erased_with = with ? (Erasure)text_index(with->text, words, COUNT_OF(words))
                                   : field_erased_with(place->field, type, place->has_scale);
-        if (with && (place->field <= FIELD_CUSTOMER || place->field == FIELD_TERRITORY))
+        if (with && place->field == FIELD_TERRITORY && place->erased_with != ERASURE_PERSON)
+                setting_error(l, with, "field %s is part of the case, so erased_with can only be \"people\"",
+                              quoted(l, s->name));
+        if (with && place->field <= FIELD_CUSTOMER)
                 setting_error(l, with, "field %s is part of the case, so its retention cannot be changed",
                               quoted(l, s->name));
 }
