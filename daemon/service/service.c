@@ -415,6 +415,7 @@ static int on_tick(sd_event_source *source, uint64_t usec UNUSED, void *userdata
         bool rests = is_quiet(s);
         checkpoint_ask(s);
         maintenance_tick(&s->maintenance);
+        copy_expiry_tick(&s->maintenance, &s->clock.doubt);
         subscriber_tick(s->subscriber, s->config);
         if (s->volume_version != 0)
                 volume_look(s);

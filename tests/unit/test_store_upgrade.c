@@ -1,8 +1,10 @@
 #include "old_store.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <sys/stat.h>
 
+#include "base/clock.h"
 #include "store/cases.h"
 #include "store/counts.h"
 #include "store/file.h"
@@ -116,6 +118,19 @@ static void an_upgrade_that_fails_leaves_the_store_as_it_was(void **state UNUSED
         assert_int_equal(query("PRAGMA user_version"), schema_version);
 }
 
+static void a_clock_that_is_behind_does_not_shorten_the_life_of_the_backup(void **state UNUSED)
+{
+        const WallTime written_at = wall_add(clock_wall(), span_times(SPAN_DAY, 400));
+        const struct timespec written = { .tv_sec = written_at.us / SPAN_SECOND.us };
+        DatabaseCopy *copies;
+        write_directly(path, file_text(VERSION_1));
+        write_directly(path, "PRAGMA journal_mode = WAL");
+        assert_int_equal(utimensat(AT_FDCWD, path, (struct timespec[]){ written, written }, 0), 0);
+        assert_int_equal(open_at(path), 0);
+        assert_int_equal(store_copies_beside(path, false, arena, &copies), 1);
+        assert_int_equal(copies[0].expires_at.us, written.tv_sec * SPAN_SECOND.us + DATABASE_COPY_LIFETIME.us);
+}
+
 static void a_store_is_not_upgraded_without_a_backup(void **state UNUSED)
 {
         const char *backup = arena_textf(arena, "%s.schema-1.bak", path).data;
@@ -144,6 +159,7 @@ int main(void)
                 ON_DISK(a_list_that_waits_keeps_its_cases_through_an_upgrade),
                 ON_DISK(an_upgrade_that_fails_leaves_the_store_as_it_was),
                 ON_DISK(a_store_is_not_upgraded_without_a_backup),
+                ON_DISK(a_clock_that_is_behind_does_not_shorten_the_life_of_the_backup),
         };
         return cmocka_run_group_tests(tests, NULL, NULL);
 }

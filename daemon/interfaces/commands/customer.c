@@ -54,7 +54,8 @@ typedef struct Inquiry {
         int64_t answers, notes, unsent;
         ForgetState state;
         int looks;
-        Text *copies, *backups; /* of the database, which the program has made */
+        DatabaseCopy *copies;
+        Text *backups; /* of the database, which the program has made */
         size_t copy_count, backup_count;
         bool is_synced; /* the channels with sync get the erasure */
 } Inquiry;
@@ -416,7 +417,11 @@ static void proof_write(const Inquiry *n)
         json_close(w, ']');
         json_field_open(w, "copies", '[');
         for (size_t i = 0; i < n->copy_count; i++)
-                json_put_text(w, n->copies[i]);
+                json_put_text(w, n->copies[i].file);
+        json_close(w, ']');
+        json_field_open(w, "copy_details", '[');
+        for (size_t i = 0; i < n->copy_count; i++)
+                json_object(w, J_TEXT("file", n->copies[i].file), J_TIME("expires_at", n->copies[i].expires_at));
         json_close(w, ']');
         json_field_open(w, "backups", '[');
         for (size_t i = 0; i < n->backup_count; i++)

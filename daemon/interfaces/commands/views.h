@@ -481,7 +481,7 @@ static const char FORGET[] =
         "{?cases}{?inbox}  mailbox       {inbox}: replies to these messages\n{/}{/}"
         "{?postgresql}  PostgreSQL    {~}the old rows stay in its files until VACUUM FULL, and in its write-ahead log and "
         "WAL archives for as long as those are kept{/}\n{/}"
-        "{*copies}  copy          {.}\n{/}"
+        "{*copy_details}  copy          {file}{?expires_at}: will be deleted automatically at {expires_at:time}{/}\n{/}"
         "{*backups}  backup        {.}\n{/}"
         "  backups       {~}all existing ones{?last_backup}, such as {last_backup}{/}; a restore on this machine "
         "repeats the erasure{/}\n{/}{/}{/}";

@@ -1,13 +1,14 @@
 /* maintenance.h - makes backups of the running database, on request or on a schedule, and checks the integrity of
- * its tables, one at a time between other queries.
+ * its tables, one at a time between other queries. It also deletes expired copies of the database.
  * Owns:    the running backup.
  * Called:  from the event loop.
- * Sources: backup.c, check.c. */
+ * Sources: backup.c, check.c, copy_expiry.c. */
 #pragma once
 
 #include "runtime/committer.h"
 #include "runtime/viewer.h"
 #include "store/file.h"
+#include "values/doubt.h"
 
 typedef struct Backup Backup;
 typedef struct LastBackup {
@@ -15,6 +16,14 @@ typedef struct LastBackup {
         int64_t bytes;
         char file[512];
 } LastBackup;
+
+/* The reader thread owns the other members while is_scanning is set. */
+typedef struct CopyExpiry {
+        bool is_scanning;
+        WallTime scanned_at; /* when the last scan began */
+        Span uptime;         /* of this process, at that time */
+        bool has_failed;     /* The last scan could not delete a file, which has been logged. */
+} CopyExpiry;
 
 typedef struct Maintenance {
         sd_event *event;
@@ -28,6 +37,7 @@ typedef struct Maintenance {
         MonoTime started_at, backup_retry_at;
         StoreCheck check, check_found; /* The reader thread owns check_found while check_under_way is set. */
         bool check_under_way;
+        CopyExpiry copy_expiry;
 } Maintenance;
 
 void maintenance_load(Maintenance *m, Store *store); /* Loads the last backup's details and failure from the database. */
@@ -42,6 +52,9 @@ typedef void (*BackupDone)(void *userdata, int error, Text words);
 bool backup_start(Maintenance *m, Text file, BackupDone done, void *userdata, const char **ret_reason);
 
 void backup_tick(Maintenance *m); /* Starts a rotated backup if backup.every says that one is due. */
+
+/* Deletes the expired copies that store_copies_beside() lists, unless the clock is in doubt. Call it every second. */
+void copy_expiry_tick(Maintenance *m, const Doubt *clock);
 
 Text backup_trouble(const Maintenance *m); /* Returns a warning if rotated backups fail or have stopped; otherwise absent. */
 /* Returns the last backup's age in seconds: infinity if there is none, and NaN with PostgreSQL. */

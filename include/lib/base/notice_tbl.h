@@ -212,8 +212,17 @@
         X(STORE_BACKED_UP, NOTICE, "5c1f0b7d2e9a4c63a8d47e10b6f3925e", \
           "database backed up before a schema upgrade", \
           "The previous release cannot open the upgraded SQLite file, but it can restore this copy. " \
-          "Erasure and retention do not apply to the copy.", \
-          "Delete the copy once you are sure that the upgrade works.") \
+          "The copy is deleted after 30 days.", \
+          "No action is needed.") \
+        X(COPY_DELETED, INFO, "c41219d231134a708d63b6d32537672a", \
+          "expired database copy deleted", \
+          "The copy that a schema upgrade or a restore made is kept for 30 days.", \
+          "No action is needed.") \
+        X(COPY_NOT_DELETED, WARNING, "08a11e0671f04550856eddff6032662f", \
+          "could not delete an expired database copy", \
+          "The copy that a schema upgrade or a restore made is over 30 days old, and may hold erased customers. " \
+          "The daemon tries again every minute.", \
+          "Fix the cause that the log line names, or delete the file.") \
         X(STORE_CHECKED, INFO, "b675c3990f444016ba1b7ad0a75449d8", \
           "database integrity check finished", \
           "The background integrity check found no corruption.", \

@@ -1,6 +1,6 @@
 /* file.h - integrity checks, backups and reserved disk space of a SQLite store.
  * Errors and conventions: store/connection.h.
- * Sources: file/reserve.c, file/integrity.c, file/access.c, file/backup.c, file/restore.c. */
+ * Sources: file/reserve.c, file/integrity.c, file/access.c, file/backup.c, file/restore.c, file/copies.c. */
 #pragma once
 
 #include "store/connection.h"
@@ -51,6 +51,16 @@ int store_verify_stopped(const char *path, Arena *arena, Text *reterr_message) M
  * Returns -EBUSY while a daemon has the store open. *ret_message says what was done, or why nothing was. */
 int store_restore(const char *path, const char *backup, Text journal, WallTime now, Arena *arena,
                   Text *ret_message) MUST_CHECK;
-/* Lists the copies that restores and upgrades have left beside the store and, with PostgreSQL, the SQLite file
- * itself. Returns their count. */
-size_t store_copies_beside(const char *path, bool is_shared, Arena *arena, Text **ret_files);
+
+/* The copy that a schema upgrade or a restore leaves beside the store allows a rollback for this long. It cannot stay,
+ * because erasure and retention do not reach it. */
+#define DATABASE_COPY_LIFETIME span_times(SPAN_DAY, 30)
+
+typedef struct DatabaseCopy {
+        Text file;
+        WallTime expires_at; /* Unset if somebody else chose the file's name. Such a file is never deleted. */
+} DatabaseCopy;
+
+/* Lists those copies and their SQLite side files, by name. If `is_shared`, PostgreSQL is in use, and the SQLite file
+ * itself is listed too. Returns their count. */
+size_t store_copies_beside(const char *path, bool is_shared, Arena *arena, DatabaseCopy **ret_copies);

@@ -5,7 +5,6 @@
 #include "store/schema.h"
 #include "text/sink.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
@@ -303,33 +302,11 @@ int store_restore(const char *path, const char *backup, Text journal, WallTime n
                 (void)unlink(o.fresh);
                 return r;
         }
-        const Text kept = had_database ? arena_textf(arena, "; the previous database is kept as \"%s\"", o.aside) : TEXT("");
+        const Text kept = had_database ? arena_textf(arena, "; the previous database is kept for 30 days as \"%s\"", o.aside) : TEXT("");
         *ret_message = arena_textf(arena,
                                    "restored the database \"%s\" from \"%s\"" TEXT_F ". "
                                    "Responses since the backup will be read from Kafka again. Cases that staff have "
                                    "opened manually since then must be entered again.\n" TEXT_F,
                                    path, backup, TEXT_ARG(kept), TEXT_ARG(erasures_describe(&o, had_database, journal)));
         return 0;
-}
-
-size_t store_copies_beside(const char *path, bool is_shared, Arena *arena, Text **ret_files)
-{
-        static const char *const KINDS[] = { ".before-", ".schema-", ".restoring" };
-        const char *slash = strrchr(path, '/'), *name = slash ? slash + 1 : path;
-        struct dirent **entries = NULL;
-        const int count = scandir(folder_of(path, arena), &entries, NULL, alphasort);
-        size_t found = 0;
-        *ret_files = arena_array(arena, Text, (size_t)MAX_OF(count, 1));
-        for (int i = 0; i < count; i++) {
-                const Text entry = text_from(entries[i]->d_name);
-                bool is_copy =
-                        is_shared && (text_is(entry, name) || text_equal(entry, arena_textf(arena, "%s-wal", name)));
-                for (size_t j = 0; j < COUNT_OF(KINDS); j++)
-                        is_copy |= text_starts(entry, arena_textf(arena, "%s%s", name, KINDS[j]));
-                if (is_copy)
-                        (*ret_files)[found++] = arena_textf(arena, "%s%s", path, entry.data + strlen(name));
-                free(entries[i]);
-        }
-        free(entries);
-        return found;
 }

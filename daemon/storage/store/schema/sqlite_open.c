@@ -5,8 +5,10 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/clock.h"
 #include "base/notice.h"
 
 /* ---- words for an administrator --------------------------------------------------------------------------------- */
@@ -141,6 +143,16 @@ static int views_refresh(const Opening *o)
         return r;
 }
 
+/* The copy expires by its modification time. That is never earlier than the database's, in case the clock is behind. */
+static void backup_set_time(const Opening *o, int fd)
+{
+        struct stat database;
+        struct timespec made_at = { .tv_sec = clock_wall().us / SPAN_SECOND.us };
+        if (stat(o->path, &database) == 0)
+                made_at.tv_sec = MAX_OF(made_at.tv_sec, database.st_mtim.tv_sec);
+        (void)futimens(fd, (struct timespec[]){ made_at, made_at });
+}
+
 /* The previous release cannot open a migrated store, so this copy is the way back. */
 static int backup_before_upgrade(const Opening *o, int64_t version)
 {
@@ -157,6 +169,7 @@ static int backup_before_upgrade(const Opening *o, int64_t version)
                         r = sqlite_failed(o->store->db, code);
                         why = store_error(o->store);
                 } else {
+                        backup_set_time(o, fd);
                         r = fsync(fd) < 0 || rename(part, file) < 0 ? -errno : store_folder_sync(file);
                 }
                 (void)close(fd);
