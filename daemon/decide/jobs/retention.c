@@ -257,6 +257,11 @@ WallTime retention_wipe(Session *session, WallTime now)
         return job->is_in_files ? job->wipe_at : WALL_NEVER;
 }
 
+void retention_wipe_request(Session *session)
+{
+        ((RetentionJob *)job_state(session, JOB_RETENTION))->is_in_files = true;
+}
+
 void retention_erase_at_once(Session *session)
 {
         ((RetentionJob *)job_state(session, JOB_RETENTION))->is_unbounded = true;

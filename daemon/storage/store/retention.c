@@ -221,6 +221,12 @@ static int ageing_queue_fill(Store *store, const Statement *last, const Statemen
         "FROM cases WHERE number > ?1 AND number <= ?2 AND source > 0"
 /* clang-format on */
 STATEMENT(SQL_CASE_LAST, KEYED, "SELECT max(number) FROM cases");
+
+int store_case_last_number(Store *store, int64_t *ret)
+{
+        return number_find(store->db, &SQL_CASE_LAST, NULL, 0, ret);
+}
+
 STATEMENT(SQL_AGEING_OF_CASES, KEYED,
           "INSERT INTO ageing " AGES_OF_CASES(N_AGEING_PERSON, "max")
           " UNION ALL " AGES_OF_CASES(N_AGEING_COMMENTS, "min"));
@@ -289,6 +295,15 @@ int store_case_answered_at(Store *store, int64_t case_number, WallTime *ret)
 }
 
 /* ---- row by row ------------------------------------------------------------------------------------------------- */
+
+STATEMENT(SQL_ERASED_CASES, KEYED,
+          "SELECT {cases} FROM cases WHERE number > ? AND number <= ? AND forgotten_at IS NOT NULL ORDER BY number LIMIT ?");
+
+int store_erased_cases(Store *store, int64_t after, int64_t last, size_t limit, Arena *arena, Case **ret_rows)
+{
+        return rows_find(store->db, &SQL_ERASED_CASES, VALUES(V_INTEGER(after), V_INTEGER(last), V_LIMIT(limit)), arena,
+                         ret_rows);
+}
 
 STATEMENT(SQL_RESPONSES_AFTER, KEYED,
           "SELECT {response} FROM response WHERE case_number = ? AND number > ? ORDER BY number LIMIT ?");

@@ -51,6 +51,42 @@ int store_score_versions_expire(Store *store, WallTime before, size_t limit)
         return statement_run(store->db, &SQL_SCORE_VERSIONS_EXPIRE, NULL, VALUES(V_TIME(before), V_INTEGER(limit)));
 }
 
+STATEMENT(SQL_SCORE_VERSIONS_AFTER, KEYED, "SELECT {score_version} FROM score_version WHERE mark > ? ORDER BY mark LIMIT ?");
+
+int store_score_versions_after(Store *store, Text after, size_t limit, Arena *arena, ScoreVersion **ret_rows)
+{
+        return rows_find(store->db, &SQL_SCORE_VERSIONS_AFTER, VALUES(V_TEXT(after), V_LIMIT(limit)), arena, ret_rows);
+}
+
+STATEMENT(SQL_SCORE_VERSION_TERRITORY, KEYED, "UPDATE score_version SET territory = ? WHERE mark = ?");
+
+int store_score_version_territory_replace(Store *store, Text mark, Text territory)
+{
+        return statement_run(store->db, &SQL_SCORE_VERSION_TERRITORY, NULL, VALUES(V_TEXT(territory), V_TEXT(mark)));
+}
+
+STATEMENT(SQL_SCORE_DAY_FROM, KEYED, "SELECT min(day) FROM score WHERE day >= ?");
+
+int store_score_day_from(Store *store, int64_t day, int64_t *ret)
+{
+        return number_find(store->db, &SQL_SCORE_DAY_FROM, VALUES(V_INTEGER(day)), INT64_MAX, ret);
+}
+
+STATEMENT(SQL_SCORE_DELETE, KEYED,
+          "DELETE FROM score WHERE day = ? AND source = ? AND unit = ? AND owner = ? AND territory = ? AND department = ?");
+
+int store_score_cell_move(Store *store, const ScoreCell *cell, Text territory)
+{
+        const int r = statement_run(store->db, &SQL_SCORE_DELETE, NULL,
+                                    VALUES(V_INTEGER(cell->day), V_TEXT(cell->source), V_TEXT(cell->unit),
+                                           V_TEXT(cell->owner), V_TEXT(cell->territory), V_TEXT(cell->department)));
+        if (r < 0)
+                return r;
+        ScoreCell moved = *cell;
+        moved.territory = territory;
+        return store_scores_add(store, &(ScoreList){ .items = &moved, .count = 1 });
+}
+
 #define NEWEST_POSITION "coalesce((SELECT max(position) FROM counted_ids), 0)"
 STATEMENT(SQL_COUNTED_IDS_ADD, KEYED, "INSERT INTO counted_ids (position, entries) VALUES (" NEWEST_POSITION " + ?, ?)");
 STATEMENT(SQL_COUNTED_IDS_PRUNE, KEYED, "DELETE FROM counted_ids WHERE position <= " NEWEST_POSITION " - ?");

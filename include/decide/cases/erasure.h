@@ -70,6 +70,7 @@ typedef struct Erasing {
         int64_t response;     /* the last response row that was processed; `sequence` is the last event */
         int32_t sequence;
         bool is_done;
+        bool is_repair; /* Responses that are erased already are processed too. */
 } Erasing;
 
 /* Erases the customer's identity from the case and its newest response, and closes the case for good. Of *c,
@@ -77,3 +78,5 @@ typedef struct Erasing {
 int case_anonymise(Txn *tx, Case *c, Text by) MUST_CHECK;
 /* Erases the case's next responses and events, and returns how many rows it has processed. */
 int case_erase_rows(Txn *tx, Erasing *e, const Case *c) MUST_CHECK;
+/* Removes from an erased case, its responses and its events whatever an erasure would remove today. */
+int case_erase_again(Txn *tx, Case *c) MUST_CHECK;

@@ -12,6 +12,7 @@ void drill_on_produced(Session *session, int64_t drill); /* by another instance 
 int improvement_save(Txn *tx, Text by, const Improvement *before, Improvement *m) MUST_CHECK;
 /* Removes erased bytes from the files, outside a transaction. Returns when to try again. */
 WallTime retention_wipe(Session *session, WallTime now);
+void retention_wipe_request(Session *session); /* for another job that has erased something */
 
 /* What a reload would do to open cases. */
 typedef struct RosterPlan {

@@ -6,6 +6,7 @@
         X(JOB_RESCHEDULE, RESCHEDULE_JOB)       \
         X(JOB_RETENTION, RETENTION_JOB)         \
         X(JOB_ERASURE_JOURNAL, ERASURE_JOURNAL_JOB) \
+        X(JOB_ERASURE_REPAIR, ERASURE_REPAIR_JOB) \
         X(JOB_SYNC, SYNC_JOB)                   \
         X(JOB_RESEND, RESEND_JOB)               \
         X(JOB_SWEEP, SWEEP_JOB)                 \

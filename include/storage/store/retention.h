@@ -51,6 +51,7 @@ typedef struct AgeingRow {
         Text source;    /* for a dead letter, its topic */
         WallTime since; /* The data is from this time or later. */
 } AgeingRow;
+int store_case_last_number(Store *store, int64_t *ret) MUST_CHECK; /* 0: there is no case */
 /* Adds the next `limit` cases or dead letters to the queue. Returns 1 if there are more. */
 int store_ageing_fill(Store *store, int64_t limit, ForgettingRow *so_far) MUST_CHECK;
 int store_ageing_add(Store *store, const AgeingRow *row) MUST_CHECK; /* If the key exists, the earlier `since` is kept. */
@@ -64,6 +65,9 @@ int store_case_answered_at(Store *store, int64_t case_number, WallTime *ret) MUS
 /* Counts the source's cases that this kind of erasure would reach if its cut-off moved from `old`, which may be
  * unset, to `new`. Cases that are still in use do not count. */
 int store_retention_affected_count(Store *store, Text source, Erasure erasure, WallTime old, WallTime new, int64_t *ret) MUST_CHECK;
+
+/* Lists up to `limit` erased cases with a number in (after, last], in order, and returns their count. */
+int store_erased_cases(Store *store, int64_t after, int64_t last, size_t limit, Arena *arena, Case **ret_rows) MUST_CHECK;
 
 /* These list the rows after the given one, in order. Dead letters are listed only if they still have their bytes,
  * and fewer than `limit` if they are large. */

@@ -20,6 +20,15 @@ int store_score_version_save(Store *store, const ScoreVersion *version) MUST_CHE
 /* Deletes at most `limit` versions whose editing period ended before that time. */
 int store_score_versions_expire(Store *store, WallTime before, size_t limit) MUST_CHECK;
 
+/* Lists up to `limit` score versions whose mark sorts after `after`, in order, and returns their count. */
+int store_score_versions_after(Store *store, Text after, size_t limit, Arena *arena, ScoreVersion **ret_rows) MUST_CHECK;
+int store_score_version_territory_replace(Store *store, Text mark, Text territory) MUST_CHECK;
+
+/* Finds the first day with scores, from that day on. *ret is INT64_MAX if there is none. */
+int store_score_day_from(Store *store, int64_t day, int64_t *ret) MUST_CHECK;
+/* Deletes the stored cell, and adds its counts to the cell that differs from it only in the territory. */
+int store_score_cell_move(Store *store, const ScoreCell *cell, Text territory) MUST_CHECK;
+
 /* The hashed IDs that one transaction has counted: see classify/recent_ids.h. */
 typedef struct CountedIds {
         int64_t position; /* how many entries had ever been stored, including these */

@@ -103,6 +103,16 @@ static int response_erase(const Txn *tx, ResponseRow row, Erasure erasure)
         return store_response_erase(tx->store, &row);
 }
 
+/* Applies today's rules to the fields of a response that is erased already. Its ID is a mark, and stays. */
+static int response_erase_again(const Txn *tx, ResponseRow row)
+{
+        const Text fields = fields_left(tx, &row, ERASURE_PERSON);
+        if (text_equal(fields, row.fields))
+                return 0;
+        row.fields = fields;
+        return store_response_erase(tx->store, &row);
+}
+
 static bool is_taken(Erasing *e, WallTime at)
 {
         if (at.us >= e->before.us)
@@ -118,7 +128,9 @@ static int responses_erase(const Txn *tx, Erasing *e)
         int r = count;
         for (int i = 0; i < count && r >= 0; i++) {
                 e->response = rows[i].row;
-                if (is_taken(e, rows[i].submitted_at))
+                if (e->is_repair && text_is(rows[i].trail, TRAILS[ERASURE_PERSON]))
+                        r = response_erase_again(tx, rows[i]);
+                else if (is_taken(e, rows[i].submitted_at))
                         r = response_erase(tx, rows[i], e->erasure);
         }
         return r < 0 ? r : count;
@@ -244,4 +256,13 @@ int case_anonymise(Txn *tx, Case *c, Text by)
                 r = forget_decide(tx, &s, by);
         subject_done(&s);
         return r;
+}
+
+int case_erase_again(Txn *tx, Case *c)
+{
+        Erasing e = { c->number, ERASURE_PERSON, .before = WALL_NEVER, .oldest_left = WALL_NEVER, .is_repair = true };
+        int r = case_territory_erase(tx, c);
+        while (r >= 0 && !e.is_done)
+                r = case_erase_rows(tx, &e, c);
+        return MIN_OF(r, 0);
 }
