@@ -32,6 +32,7 @@ REPEATS = {"test_customer_messages:test_the_customer_has_the_last_word_and_a_kil
            "test_table_memory:test_the_check_and_the_start_refuse_it_too[1000000]",
            *(f"test_overdue_memory:test_overdue_cases_fit_into_64_mib[{mail}-2000-65]" for mail in ("mail", "outage")),
            "test_check:test_the_program_says_all_that_is_wrong_and_nothing_else",       # test_conf_bad has the same files
+           "test_erasure_property:test_no_file_keeps_a_value_of_an_erased_customer[2]",
            "test_poll_crashes:test_polled_responses_reach_cases_scores_and_the_crm_through_kills[2]",
            "test_inputs:test_loading_grows_linearly", "test_inputs:test_files_saved_in_random_other_forms_give_the_same_result",
            "test_assess:test_long_files_are_counted_exactly_in_bounded_memory",
