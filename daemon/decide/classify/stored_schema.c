@@ -47,3 +47,13 @@ Text dead_letter_json(Store *store, const Config *config, const DeadLetterRow *r
                 d.json = decode_with_legacy_stored_schema(store, source, d.schema_id, row->value, context, arena);
         return json_unframed(d.json);
 }
+
+Text dead_letter_salvage(Store *store, const Config *config, const Source *source, const DeadLetterRow *row,
+                         Arena *arena)
+{
+        const RecordContext context = record_context_of_letter(row->key, row->headers, arena);
+        const Text key_schema_url = record_missing_schema(source, TEXT(""), context, arena);
+        if (key_schema_url.data)
+                (void)!stored_schema_load(store, key_schema_url, arena); /* Without it, the key is read as it is. */
+        return record_salvage(source, dead_letter_json(store, config, row, arena), context, arena);
+}

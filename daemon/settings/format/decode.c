@@ -218,6 +218,24 @@ DecodedRecord record_decode(const Source *source, Text value, RecordContext cont
         return d;
 }
 
+Text record_salvage(const Source *source, Text json, RecordContext context, Arena *arena)
+{
+        DecodedRecord d = { 0 };
+        if (source->format) {
+                if (source->format->uses_key && key_decode(source, context, arena, &d))
+                        d.extras.key = extra_json(context.key, source->limits, arena);
+                d.extras.headers = extras_headers_json(source, context, arena);
+        }
+        const JsonValue *root;
+        const bool is_object =
+                json.len > 0 && json_read_in(arena, json, &root) == JSON_FAULT_NONE && json_type(root) == JSON_OBJECT;
+        if (!is_object) {
+                json = TEXT("{}");
+                must(json_read_in(arena, json, &root) == JSON_FAULT_NONE);
+        }
+        return extras_append(&d.extras, text_trim(json), root, arena);
+}
+
 Text record_limit_text(const Source *source, const char *reason, Arena *arena)
 {
         if (strcmp(reason, json_fault_text(JSON_FAULT_TOO_LONG)) == 0)

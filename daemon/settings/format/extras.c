@@ -25,6 +25,15 @@ static Text hexadecimal_text(Text bytes, Arena *arena)
         return buffer_text(&b);
 }
 
+Text record_part_integer(Text bytes, Arena *arena)
+{
+        if ((bytes.len != sizeof(int32_t) && bytes.len != sizeof(int64_t)) || is_plain_text(bytes))
+                return TEXT_NONE;
+        const uint64_t bits = cursor_big_endian(&(ByteCursor){ bytes }, bytes.len);
+        const int64_t number = bytes.len == sizeof(int32_t) ? (int32_t)bits : (int64_t)bits;
+        return arena_textf(arena, "%lld", (long long)number);
+}
+
 Text extra_json(Text bytes, JsonLimits limits, Arena *arena)
 {
         if (bytes.len == 0)
@@ -32,16 +41,13 @@ Text extra_json(Text bytes, JsonLimits limits, Arena *arena)
         if (is_json_document(json_unframed(bytes), limits, arena))
                 return text_trim(json_unframed(bytes));
 
+        const Text integer = record_part_integer(bytes, arena);
+        if (integer.data)
+                return integer;
+
         Buffer b = buffer_in(arena);
         JsonWriter w = json_writer(&b);
-        if (is_plain_text(bytes))
-                json_put_text(&w, bytes);
-        else if (bytes.len == sizeof(int32_t))
-                json_put_integer(&w, (int32_t)cursor_big_endian(&(ByteCursor){ bytes }, bytes.len));
-        else if (bytes.len == sizeof(int64_t))
-                json_put_integer(&w, (int64_t)cursor_big_endian(&(ByteCursor){ bytes }, bytes.len));
-        else
-                json_put_text(&w, hexadecimal_text(bytes, arena));
+        json_put_text(&w, is_plain_text(bytes) ? bytes : hexadecimal_text(bytes, arena));
         return buffer_text(&b);
 }
 
@@ -75,17 +81,21 @@ void extras_write(const RecordExtras *extras, const JsonValue *object, JsonWrite
                 json_members(w, J_RAW(HEADERS_KEY, extras->headers));
 }
 
+Text extras_append(const RecordExtras *extras, Text json, const JsonValue *object, Arena *arena)
+{
+        Buffer b = buffer_in(arena);
+        buffer_put(&b, (Text){ json.data, json.len - strlen("}") });
+        JsonWriter w = { .buffer = &b, .needs_comma = json_count(object) > 0 };
+        extras_write(extras, object, &w);
+        json_close(&w, '}');
+        return buffer_text(&b);
+}
+
 Text extras_add(const RecordExtras *extras, Text json, JsonLimits limits, Arena *arena)
 {
         const Text whole = text_trim(json_unframed(json));
         const JsonValue *root;
         if (json_read(arena, whole, limits, &root) != JSON_FAULT_NONE || json_type(root) != JSON_OBJECT)
                 return json;
-
-        Buffer b = buffer_in(arena);
-        buffer_put(&b, (Text){ whole.data, whole.len - strlen("}") });
-        JsonWriter w = { .buffer = &b, .needs_comma = json_count(root) > 0 };
-        extras_write(extras, root, &w);
-        json_close(&w, '}');
-        return buffer_text(&b);
+        return extras_append(extras, whole, root, arena);
 }

@@ -14,5 +14,8 @@ Text extras_headers_json(const Source *source, RecordContext context, Arena *are
 /* Writes the extras as members of an open object, except those that `object` has itself. */
 void extras_write(const RecordExtras *extras, const JsonValue *object, JsonWriter *w);
 
+/* Returns `json`, which is the trimmed text of `object`, with the extras. */
+Text extras_append(const RecordExtras *extras, Text json, const JsonValue *object, Arena *arena);
+
 /* Returns the JSON object with the extras. Any other text is returned as it is, to be refused later. */
 Text extras_add(const RecordExtras *extras, Text json, JsonLimits limits, Arena *arena);

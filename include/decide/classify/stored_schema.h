@@ -14,3 +14,7 @@ int stored_schema_load(Store *store, Text schema_url, Arena *arena) MUST_CHECK;
 
 /* Returns a dead letter's value as JSON, or unchanged if it cannot be decoded. */
 Text dead_letter_json(Store *store, const Config *config, const DeadLetterRow *row, Arena *arena);
+
+/* Returns a JSON object with all that the source's mapping can still read of a dead letter: see record_salvage(). */
+Text dead_letter_salvage(Store *store, const Config *config, const Source *source, const DeadLetterRow *row,
+                         Arena *arena);

@@ -111,6 +111,13 @@ static inline bool record_is_plain_json(const Source *source, Text value)
 
 DecodedRecord record_decode(const Source *source, Text value, RecordContext context, Arena *arena);
 
+/* Returns a JSON object for reading the fields of a record that record_decode() may have refused. It has the key and the
+ * headers that the source maps, and the members of `json` if that is an object, whatever its size or depth. */
+Text record_salvage(const Source *source, Text json, RecordContext context, Arena *arena);
+
+/* Returns the digits of a key or header that reads as a binary integer; otherwise the result is absent. */
+Text record_part_integer(Text bytes, Arena *arena);
+
 /* Yields the next response, which is valid until the following call, or returns false at the end. A tombstone yields
  * one absent text. */
 bool decoded_next(DecodedRecord *d, Text *ret_json);

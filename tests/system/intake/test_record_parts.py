@@ -3,6 +3,7 @@
 import json
 import time
 
+import pytest
 from files.test_init import init, sample, values
 from files.test_inputs import ctl
 from harness.core import Env, eventually, raw_line
@@ -116,3 +117,48 @@ def test_a_local_time_is_hinted_at_until_the_field_says_so(env: Env):
     await_alerts(t, {"unhappy0"})
     assert "delayed by" not in json.dumps(list(t.receivers.records("http", "/hook/joe"))).split("case.opened")[-1]
     eventually(lambda: "8 h earlier" not in output(t.daemon, "status"), "the hint ends", 20)
+
+
+UNREADABLE = {
+    "broken": b'{"score": 1, "comment": "COMMENT',
+    "deep": b'{"score": 1, "comment": "COMMENT", "more": ' + b"[" * 2000 + b"]" * 2000 + b"}",
+    "long": b'{"score": 1, "comment": "COMMENT", "more": "' + b"x" * 5000 + b'"}',
+    "binary": b"\x00\x00\x00\x00\x07\x0eCOMMENT",
+}
+
+
+@pytest.mark.parametrize(("path", "encode"), [
+    ("_key", lambda number: {"key": number.to_bytes(8, "big")}),
+    ("_key.ID", lambda number: {"key": b'{"ID": %d}' % number}),
+    ("_headers.customer", lambda number: {"key": None, "headers": [("customer", number.to_bytes(4, "big"))]}),
+], ids=["integer key", "JSON key", "integer header"])
+def test_export_and_forget_reach_unreadable_records_by_key_or_header(env: Env, path, encode):
+    def unreadable(number):
+        return [raw_line(value.replace(b"COMMENT", f"said-{kind}".encode()), **encode(number)) for kind, value in UNREADABLE.items()]
+
+    def whole():
+        return [letter["bytes"] > 0 for letter in reversed(t.daemon.ctl("dead-letters"))]
+
+    fields = UNUSED | {"id": "id", "customer": path, "nps": "score"}
+    t = start(env, source={"fields": fields, "limits": {"bytes": 4500}}, registry=False)
+    consume(t, *unreadable(884711), *unreadable(884712))
+    reasons(t, 8)
+    exported = json.dumps(t.daemon.ctl("export", "--customer", "884711")["dead_letters"])
+    assert [exported.count(f"said-{kind}") for kind in UNREADABLE] == [1] * 4
+    t.daemon.ctl("forget", "--customer", "884711")
+    assert whole() == [False] * 4 + [True] * 4
+
+    consume(t, *unreadable(884711), *unreadable(884712))
+    reasons(t, 16)
+    assert whole() == ([False] * 4 + [True] * 4) * 2
+
+
+def test_forget_searches_an_integer_key_that_is_not_mapped(env: Env):
+    t = start(env, source={"fields": UNUSED | {"id": "id", "customer": "customer", "nps": "score"}}, registry=False)
+    records = [raw_line(UNREADABLE["binary"], number.to_bytes(8, "big")) for number in (884711, 8847110)]
+    consume(t, *records)
+    reasons(t, 2)
+    t.daemon.ctl("forget", "--customer", "884711")
+    consume(t, *records)
+    reasons(t, 4)
+    assert [letter["bytes"] > 0 for letter in t.daemon.ctl("dead-letters")] == [True, False] * 2

@@ -114,6 +114,49 @@ static Text letter_bytes(const Txn *tx, const DeadLetterRow *row)
         return buffer_text(&b);
 }
 
+static bool letter_parse(const Txn *tx, const DeadLetterRow *row, const JsonValue **ret_root)
+{
+        if (row->value.len == 0 || text_is(row->reason, DEAD_LETTER_POISON))
+                return false;
+        const Text json = dead_letter_json(tx->store, tx->config, row, tx->arena);
+        return json_read_in(tx->arena, json, ret_root) == JSON_FAULT_NONE;
+}
+
+/* An unreadable body, or one with many responses, may name other customers than the key does. */
+static bool letter_is_one_readable_object(const Txn *tx, const DeadLetterRow *row)
+{
+        const Source *source = config_source_of(tx->config, row->place.topic);
+        const JsonValue *root;
+        if (source && source->format && source->format->split)
+                return false;
+        return letter_parse(tx, row, &root) && json_type(root) == JSON_OBJECT;
+}
+
+/* Lists the digits of the key and of the headers that are binary integers, which a search of the bytes would miss. */
+static size_t letter_integers(const DeadLetterRow *row, Arena *arena, Text **ret)
+{
+        const RecordContext context = record_context_of_letter(row->key, row->headers, arena);
+        size_t count = 0;
+        *ret = arena_array(arena, Text, context.header_count + 1);
+        for (size_t i = 0; i <= context.header_count; i++) {
+                const Text digits = record_part_integer(i == 0 ? context.key : context.headers[i - 1].value, arena);
+                if (digits.data)
+                        (*ret)[count++] = digits;
+        }
+        return count;
+}
+
+/* Returns the customer that the source's mapping finds in the body or, even if that is unreadable, in the key and the
+ * headers. */
+static Text letter_customer(const Txn *tx, const Source *source, const DeadLetterRow *row)
+{
+        const Text json = dead_letter_salvage(tx->store, tx->config, source, row, tx->arena);
+        const JsonValue *root;
+        if (json_read_in(tx->arena, json, &root) != JSON_FAULT_NONE)
+                return TEXT_NONE;
+        return response_customer(source, &tx->config->fields, root, tx->arena);
+}
+
 /* As far as it can be read: the case that an act is about, or of an answer only the customer; else zeros. What has killed
  * the process is not read again. */
 static int letter_read(const Txn *tx, const DeadLetterRow *row, Case *ret)
@@ -122,13 +165,14 @@ static int letter_read(const Txn *tx, const DeadLetterRow *row, Case *ret)
         const JsonValue *root;
         int64_t number;
         *ret = (Case){ 0 };
-        if (!source || row->value.len == 0 || text_is(row->reason, DEAD_LETTER_POISON) ||
-            json_read_in(tx->arena, dead_letter_json(tx->store, tx->config, row, tx->arena), &root) != JSON_FAULT_NONE)
+        if (!source || text_is(row->reason, DEAD_LETTER_POISON))
                 return 0;
         if (source != tx->config->acts) {
-                ret->customer = response_customer(source, &tx->config->fields, root, tx->arena);
+                ret->customer = letter_customer(tx, source, row);
                 return 0;
         }
+        if (!letter_parse(tx, row, &root))
+                return 0;
         const JsonValue *named = json_get(root, TEXT("case"));
         CaseId id;
         int r = json_integer(named, &number) || text_integer(json_text(named), &number) ? 0
@@ -146,12 +190,16 @@ static int letter_look(const Txn *tx, DeadLetterRow row, ErasureIds ids, Arena *
         int r = letter_read(tx, &row, &about);
         const Text whose = about.customer.data || about.number == 0 ? about.customer : id_text(about.id, uuid);
         Text value = dead_letter_json(tx->store, tx->config, &row, tx->arena);
-        const Text bytes = whose.data ? TEXT_NONE : letter_bytes(tx, &row), lower = arena_lower(tx->arena, bytes);
+        const bool is_searched = !whose.data || !letter_is_one_readable_object(tx, &row);
+        const Text bytes = is_searched ? letter_bytes(tx, &row) : TEXT_NONE, lower = arena_lower(tx->arena, bytes);
+        Text *integers = NULL;
+        const size_t integer_count = is_searched ? letter_integers(&row, tx->arena, &integers) : 0;
         bool is_text = value.len == 0 || !(memchr(value.data, '\0', value.len) || record_file_is_binary(value));
         bool is_theirs = false, is_named = false;
         for (const Text *id = ids.items; id < ids.items + ids.count; id++) {
                 is_theirs |= customer_equal(whose, *id);
                 is_named |= bytes_name(customer_is_address(*id) ? lower : bytes, is_text, customer_key(tx->arena, *id));
+                is_named |= text_is_among(*id, integers, integer_count);
         }
         found->up_to = row.row;
         if (r < 0 || !(is_theirs || is_named))
@@ -276,6 +324,16 @@ static int bytes_are_forgotten(const Txn *tx, Text bytes)
         return r;
 }
 
+static int letter_names_erased_customer(const Txn *tx, const DeadLetterRow *row)
+{
+        Text *integers;
+        const size_t count = letter_integers(row, tx->arena, &integers);
+        int r = 0;
+        for (size_t i = 0; i < count && i < IDS_TRIED_MAX && r == 0; i++)
+                r = is_forgotten(tx, integers[i], WALL_NONE);
+        return r != 0 ? r : bytes_are_forgotten(tx, letter_bytes(tx, row));
+}
+
 /* Without decoding, which may need a query that cannot be pipelined. */
 void dead_letter_prefetch(const Txn *tx, const DeadLetterRow *row)
 {
@@ -298,8 +356,10 @@ int dead_letter_is_erased(const Txn *tx, const DeadLetterRow *row)
                 return r < 0 ? r : case_is_forgotten(&about);
         if (!has_requests)
                 return 0;
-        return about.customer.data ? is_forgotten(tx, about.customer, WALL_NONE)
-                                   : bytes_are_forgotten(tx, letter_bytes(tx, row));
+        r = is_forgotten(tx, about.customer, WALL_NONE);
+        if (r != 0 || (about.customer.data && letter_is_one_readable_object(tx, row)))
+                return r;
+        return letter_names_erased_customer(tx, row);
 }
 
 /* The case that an action names may still wait to be erased, so its customer is looked up too. */
