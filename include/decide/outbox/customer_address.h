@@ -41,7 +41,8 @@ bool address_is_usable(AddressState state);
 /* Returns a translatable reason why such an address gets no message; NULL for ADDRESS_WORKING. */
 const char *address_state_problem(AddressState state);
 
-/* Finds the state of the current address of the subject's customer. */
+/* Finds the state of the current address of the subject's customer. It is ADDRESS_STOPPED if they have opted out
+ * under another address: see opt_out.h. */
 int customer_address_state(const Txn *tx, const Subject *s, AddressState *ret) MUST_CHECK;
 /* Finds the state of the address with this hash, which usually comes from a link. */
 int customer_address_state_by_hash(const Txn *tx, Text address_hash, AddressState *ret) MUST_CHECK;

@@ -5,6 +5,7 @@
 #include "case/delivery_key.h"
 #include "cluster/cluster.h"
 #include "outbox/lists.h"
+#include "outbox/opt_out.h"
 #include "outbox/outbox.h"
 #include "outbox/state.h"
 #include "store/outbox.h"
@@ -244,6 +245,8 @@ int customer_resubscribe(Session *session, Text address_hash, int64_t case_numbe
                 r = store_customer_log_remove(tx.store, address_hash, CUSTOMER_LOG_UNSUBSCRIBED);
         if (r >= 0)
                 r = customer_address_unblock(&tx, address_hash);
+        if (r >= 0 && case_number > 0)
+                r = opt_out_lift_stops(&tx, case_number);
         if (r >= 0 && case_number > 0 && (r = subject_load(&tx, case_number, false, &s)) >= 0) {
                 r = new_address_inform(&tx, &s, &s.c);
                 subject_done(&s);
@@ -275,27 +278,6 @@ static bool may_change_address(const Case *before, const CaseEvent *event)
         return event->kind == EVENT_CORRECT || event->kind == EVENT_UNBLOCK || event->kind == EVENT_CHANGED;
 }
 
-/* Stops messages to a corrected address if the former one had opted out, since that wish applies to any address. It
- * is recorded as a stop by staff, which they can lift, because the former address may have been a stranger's. */
-static int opt_out_carry_over(Txn *tx, const Subject *s, const CaseEvent *event)
-{
-        Subject now;
-        AddressState former = ADDRESS_INVALID, state;
-        /* For a complaint, the subject already has the new address. */
-        const Text *original = event->correction.original;
-        const Text address = event->kind == EVENT_CORRECT ? customer_address(tx->config, s->response, tx->arena)
-                                                          : customer_address_choose(tx->config, original[DETAIL_EMAIL],
-                                                                                    original[DETAIL_PHONE], tx->arena);
-        int r = address.data ? customer_address_state_by_hash(tx, address_stored_hash(tx, address), &former) : 0;
-        if (r < 0 || !address_is_opted_out(former) || (r = subject_load(tx, s->c.number, true, &now)) < 0)
-                return r;
-        r = customer_address_state(tx, &now, &state);
-        if (r >= 0 && state < ADDRESS_STOPPED)
-                r = customer_address_stop_or_unblock(tx, &now, EVENT_UNSUBSCRIBE);
-        subject_done(&now);
-        return r;
-}
-
 /* Returns the message that the event itself causes, or MESSAGE_MAX if there is none. */
 static Message message_for_event(const Txn *tx, const CaseEvent *event, const Case *next)
 {
@@ -315,8 +297,10 @@ int customer_messages_decide(Txn *tx, const Subject *s, const CaseEvent *event, 
         int r = is_consent ? customer_address_stop_or_unblock(tx, s, event->kind) : 0;
         if (r < 0)
                 return r;
-        if (event->kind == EVENT_CORRECT || (case_event_is_complaint(event) && event->resets_attempts)) {
-                r = opt_out_carry_over(tx, s, event);
+        const bool brings_address =
+                event->kind == EVENT_FLAGGED || event->kind == EVENT_CHANGED || event->kind == EVENT_CORRECT;
+        if (brings_address && tx->config->customers.channel) {
+                r = opt_out_carry_over(tx, next->number);
                 if (r < 0)
                         return r;
         }

@@ -5,6 +5,7 @@
 
 #include "cluster/cluster.h"
 #include "outbox/customer.h"
+#include "outbox/opt_out.h"
 #include "store/erasure_journal.h"
 #include "store/id.h"
 #include "store/outbox.h"
@@ -155,12 +156,23 @@ int customer_address_state_by_hash(const Txn *tx, Text address_hash, AddressStat
         return MIN_OF(count, 0);
 }
 
+static int address_state_for_person(const Txn *tx, const Subject *s, Text address, AddressState *ret)
+{
+        int r = customer_address_state_by_hash(tx, address_stored_hash(tx, address), ret);
+        if (r < 0 || address_is_opted_out(*ret) || !tx->config->customers.channel)
+                return r;
+        r = opt_out_applies_to_person(tx, s);
+        if (r > 0)
+                *ret = ADDRESS_STOPPED;
+        return MIN_OF(r, 0);
+}
+
 int customer_address_state(const Txn *tx, const Subject *s, AddressState *ret)
 {
         const Text address = customer_address(tx->config, s->response, tx->arena);
         if (address.data &&
             !((s->c.is_corrected || s->response->entered_by.data) && customer_address_is_staffs(tx, address)))
-                return customer_address_state_by_hash(tx, address_stored_hash(tx, address), ret);
+                return address_state_for_person(tx, s, address, ret);
         *ret = address.data ? ADDRESS_OF_STAFF : ADDRESS_INVALID;
         return 0;
 }
