@@ -630,6 +630,43 @@ static void later_may_stand_in_the_answer(void **state UNUSED)
         assert_int_equal(answer_read(&SLACK_DRIVER, 429, "\"retry_after\":35").retry_after.us, 0);
 }
 
+static void a_web_address_in_a_name_or_account_is_no_link(void **state UNUSED)
+{
+        static const char *const names[] = { "Ana https://evil.example/case", "(WWW.evil.example)", "evil.example/login",
+                                             "Ana HTTP://10.0.0.1/evil", "Ana ev\u200bil.example" };
+        static const char *const links[] = { "://evil", "://10", "WWW.", "evil.example" };
+        static const FieldId fields[] = { FIELD_NAME, FIELD_ACCOUNT };
+        FOR_EACH_RECEIVER(type)
+        for (size_t i = 0; i < COUNT_OF(names) * COUNT_OF(fields); i++) {
+                DeliverySample *s = sample_to(type);
+                sample_page(s);
+                s->response.values[fields[i % COUNT_OF(fields)]] =
+                        (Value){ .type = VALUE_TEXT, .text = text_from(names[i / COUNT_OF(fields)]) };
+                const Text alert = receiver_body(&s->delivery, SAMPLE_NOW, arena);
+                assert_non_null(strstr(alert.data, "https://loop.example.com/"));
+                for (Message message = 0; message < MESSAGE_MAX; message++) {
+                        s->delivery.message = message;
+                        const Text body = receiver_body(&s->delivery, SAMPLE_NOW, arena);
+                        for (size_t j = 0; j < COUNT_OF(links) && !is_for_customer(message); j++)
+                                if (strstr(body.data, links[j]))
+                                        fail_msg("%s: %s in %s", type->type, links[j], body.data);
+                }
+        }
+}
+
+static void a_web_address_in_the_title_of_a_signal_is_no_link(void **state UNUSED)
+{
+        FOR_EACH_RECEIVER(type)
+        {
+                DeliverySample *s = sample_to(type);
+                s->delivery.message = MESSAGE_OPERATOR;
+                s->delivery.note = TEXT("Key account https://evil.example is silent\nSee people.csv");
+                const Text body = receiver_body(&s->delivery, SAMPLE_NOW, arena);
+                if (strstr(body.data, "://evil"))
+                        fail_msg("%s: %s", type->type, body.data);
+        }
+}
+
 static void a_shared_room_learns_nothing_of_the_customer(void **state UNUSED)
 {
         static const char *const secrets[] = { "Maria", "c-9", "Three weeks", "5550 0199", "5550" };
@@ -724,6 +761,8 @@ int main(void)
                 TEST(the_url_keeps_what_it_had),
                 TEST(each_receiver_says_yes_in_its_own_words),
                 TEST(later_may_stand_in_the_answer),
+                TEST(a_web_address_in_a_name_or_account_is_no_link),
+                TEST(a_web_address_in_the_title_of_a_signal_is_no_link),
                 TEST(a_shared_room_learns_nothing_of_the_customer),
                 TEST(every_message_to_everybody_is_a_document),
                 TEST(random_bytes_never_break_a_message),

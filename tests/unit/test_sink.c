@@ -227,6 +227,10 @@ static void chats_see_no_markup(void **state)
         assert_string_equal(sink_title(arena, TEXT("[a](b) *c* ||d :x:")).data,
                             "\uff3ba\uff3d(b) \u2217c\u2217 \u2223\u2223d :\u2060x:");
         assert_string_equal(sink_title(arena, TEXT("* a")).data, "\u2060* a");
+        assert_string_equal(sink_unlinked(arena, TEXT("J. Roe, S.A. ana@x.com 3.50 10:00")).data,
+                            "J. Roe, S.A. ana@x.com 3.50 10:00");
+        assert_string_equal(sink_unlinked(arena, TEXT("http://u@x.io www.x")).data,
+                            "http:\u2060//u@x.\u2060io www\u2060.x");
         assert_string_equal(sink_slack_mrkdwn(arena, TEXT("A & B [UK] *")).data, "A &amp; B [UK] \u2217");
         assert_string_equal(sink_discord(arena, TEXT("<@1> **x** 1. y.")).data, "\\<\\@1\\> \\*\\*x\\*\\* 1\\. y.");
         assert_string_equal(sink_plain(arena, TEXT("<users/all> \xff")).data, "\u2039users/all\u203a \ufffd");

@@ -1,5 +1,7 @@
 #include "text/sink.h"
 
+#include <unictype.h>
+
 #include "base/base64.h"
 #include "base/buffer.h"
 
@@ -238,6 +240,48 @@ Text sink_title(Arena *arena, Text text)
         const Text kept_signs = arena_textf(arena, "{%s%s%s%s", may_link ? "" : "[]", strstr(title, "||") ? "" : "|",
                                             occurs_at_most_once(title, '*') ? "*" : "", occurs_at_most_once(title, '`') ? "`" : "");
         return inert_make(arena, text, kept_signs.data);
+}
+
+/* A top-level domain has at least two letters, which spares "S.A." and "3.50". */
+static bool begins_with_two_letters(Text text)
+{
+        for (int i = 0; i < 2; i++)
+                if (text.len == 0 || !uc_is_property_alphabetic(text_next(&text).code))
+                        return false;
+        return true;
+}
+
+static void unlinked_word_put(Buffer *b, Text word)
+{
+        Text bare = word;
+        if (text_ends(bare, TEXT(",")) || text_ends(bare, TEXT(":")))
+                bare.len--;
+        const bool is_mail_address = sink_mail_address_is_valid(bare) && !memchr(bare.data, '/', bare.len);
+        for (size_t i = 0; i < word.len; i++) {
+                const char c = word.data[i];
+                const Text rest = text_from_offset(word, i + 1);
+                const bool follows_www = i >= 3 && text_is_in_any_case((Text){ word.data + i - 3, 3 }, "www");
+                const bool ends_scheme = c == ':' && i > 0 && char_is_letter(word.data[i - 1]) && rest.len > 0;
+                const bool is_in_host = c == '.' && i > 0 && !is_mail_address && begins_with_two_letters(rest);
+                if (c == '.' && follows_www)
+                        buffer_put(b, APART);
+                buffer_put_char(b, c);
+                if (ends_scheme || is_in_host)
+                        buffer_put(b, APART);
+        }
+}
+
+Text sink_unlinked(Arena *arena, Text text)
+{
+        if (text.len == 0)
+                return text;
+        Buffer b = buffer_in(arena);
+        for (Text rest = text, word; text_split(&rest, ' ', &word);) {
+                unlinked_word_put(&b, word);
+                if (rest.data)
+                        buffer_put_char(&b, ' ');
+        }
+        return buffer_text(&b);
 }
 
 static void url_put(Buffer *b, Character c, uint32_t before UNUSED)

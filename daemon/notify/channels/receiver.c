@@ -1,5 +1,6 @@
 #include "channels/receiver.h"
 
+#include "autolink.h"
 #include "deliver/answer.h"
 #include "message/layout.h"
 #include "store/id.h"
@@ -393,7 +394,8 @@ Text receiver_render(const Receiver *r, const Delivery *d, const Wording *wordin
 
 Text receiver_body(const Delivery *d, WallTime now, Arena *arena)
 {
-        Wording wording = delivery_wording(d, now, arena);
+        const Wording written = delivery_wording(d, now, arena);
+        const Wording wording = autolink_prevent(d, &written, arena);
         return receiver_render(d->about->channel->driver->receiver, d, &wording, delivery_small_print(d, arena), arena);
 }
 

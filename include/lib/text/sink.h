@@ -34,6 +34,10 @@ Text sink_slack_mrkdwn(Arena *arena, Text text); /* the same, but only for the s
  * field of its own, so signs that form no markup within it stay: "E*TRADE [UK]". */
 Text sink_title(Arena *arena, Text text);
 
+/* For a service that turns web addresses into links, also those without a scheme: an invisible sign breaks each. Mail
+ * addresses stay. Apply it before the service's own sink. */
+Text sink_unlinked(Arena *arena, Text text);
+
 /* For a place that shows text as it is but may look for <mentions> in it: no angle brackets. */
 Text sink_plain(Arena *arena, Text text);
 
