@@ -55,6 +55,8 @@ typedef struct SearchRun {
         CaseResults results;
         Case last; /* The case of the last access decision, whose result is last_level. */
         AccessLevel last_level;
+        bool is_last_identifiable;
+        int64_t identifiable_cases; /* The number of such candidates from the period. */
         bool has_masked;     /* At least one candidate lacks full access. */
         size_t rows;         /* The number of rows visited so far. */
         size_t next;         /* The index that candidate_lookup() tries first. */
@@ -112,6 +114,8 @@ static AccessLevel case_access_level(SearchRun *run, const CaseKey *key)
                 run->last_level = access_decide(&query->principal,
                                                 query->lists_comments ? OPERATION_READ_COMMENTS : OPERATION_READ_CASES,
                                                 &run->last);
+                run->is_last_identifiable =
+                        query->lists_comments && principal_could_identify_comment(&query->principal, &run->last);
                 run->has_masked |= run->last_level != ACCESS_FULL;
         }
         return run->last_level;
@@ -126,6 +130,8 @@ static int candidate_add(const void *row, void *userdata)
         run->dated_cases += time_is_within(key->asked_at, query->previous_from, query->filter.until);
         const bool is_named = key->number == run->search.number;
         const AccessLevel level = case_access_level(run, key);
+        if (run->is_last_identifiable && time_is_within(key->asked_at, query->filter.from, query->filter.until))
+                run->identifiable_cases++;
         const int64_t value_rank =
                 key->value.is_known && level == ACCESS_FULL ? (int64_t)(key->value.number * -1000) : INT64_MAX;
         int64_t rank = -key->number;
@@ -137,8 +143,33 @@ static int candidate_add(const void *row, void *userdata)
                 (CaseHit){ .number = key->number,
                            .rank = rank,
                            .level = (uint8_t)level,
-                           .is_match = !query->topic && is_named });
+                           .is_match = !query->topic && is_named,
+                           .is_identifiable = run->is_last_identifiable });
         return 0;
+}
+
+/* Returns whether the query selects by something that the list of cases shows beside the customer's name. */
+static bool query_selects_by_case(const CaseQuery *query, const CaseFilter *f)
+{
+        const bool is_by_assignment = f->owner.data || f->unit.data || f->department.data || f->territory[0].data;
+        const bool is_by_progress = f->state != STATE_FILTER_ANY || f->severities != 0 || f->cause.data;
+        const bool is_by_identity = f->customer.data || f->account != 0 || f->number != 0 || f->numbers.data;
+        return is_by_assignment || is_by_progress || is_by_identity || f->source.data || query->has_chosen_period;
+}
+
+/* The same filters on the list of cases would name the authors, so those must be a group of reports.at_least. */
+static void identifiable_candidates_drop_if_few(const CaseFilter *filter, SearchRun *run)
+{
+        const CaseQuery *query = run->query;
+        if (run->identifiable_cases >= query->config->reports.at_least || !query_selects_by_case(query, filter))
+                return;
+        HitList *candidates = &run->candidates;
+        size_t kept = 0;
+        for (size_t i = 0; i < candidates->count; i++)
+                if (!candidates->items[i].is_identifiable)
+                        candidates->items[kept++] = candidates->items[i];
+        candidates->count = kept;
+        run->results.withholds_comments = run->identifiable_cases > 0;
 }
 
 /* Fills the candidates from a JSON array of case numbers. A report has already selected these cases, so they are not
@@ -156,6 +187,7 @@ static int candidates_find(Store *store, const CaseFilter *filter, SearchRun *ru
 {
         const int r = run->query->extent == EXTENT_SAMPLE ? candidates_from_numbers(filter->numbers, run)
                                                           : store_scan_cases(store, filter, candidate_add, run);
+        identifiable_candidates_drop_if_few(filter, run);
         if (run->candidates.count > 1)
                 qsort(run->candidates.items, run->candidates.count, sizeof(CaseHit), hit_order_by_number);
         return r;
@@ -334,7 +366,10 @@ static int response_visit(const void *row, void *userdata)
         if (query->lists_comments) {
                 CaseHit comment = *hit;
                 comment.response = key->number;
-                comment.rank = -key->submitted_at.us;
+                /* The order by time would match that of the cases, so identifiable comments follow in an arbitrary one. */
+                comment.rank = hit->is_identifiable
+                                       ? (int64_t)(text_hash(response_field_text(run, fields, FIELD_COMMENT)) >> 1)
+                                       : -key->submitted_at.us;
                 hit_add(run, &run->comments, comment);
         }
         return query->extent == EXTENT_FIRST ? -EEXIST : 0; /* Only an error can stop the scan early. */

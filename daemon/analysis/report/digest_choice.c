@@ -216,6 +216,9 @@ static void words_take(const Digesting *g, const Deeds *deeds, Voice *v, Arena *
 {
         v->may_quote = deeds->may_quote;
         const Mask mask = deeds_mask(deeds, g->config, !v->may_quote, scratch);
+        /* The score and the ending would lead a reader with partial access to the case, and so to the name. */
+        if (v->access == ACCESS_PARTIAL && !v->may_quote)
+                return;
         for (size_t i = 0; i < deeds->answer_count && !v->words.data; i++)
                 v->words = quote_of(g, &mask, response_text(&deeds->answers[i], FIELD_COMMENT), scratch);
         if (deeds->close && v->may_quote && v->access == ACCESS_FULL)

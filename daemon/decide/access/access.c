@@ -276,3 +276,9 @@ bool principal_sees_value(const Principal *p, const Case *c)
         const AccessLevel level = access_decide(p, OPERATION_READ_CASES, c);
         return level == ACCESS_FULL || (level != ACCESS_NONE && p->is_report_reader);
 }
+
+bool principal_could_identify_comment(const Principal *p, const Case *c)
+{
+        return access_decide(p, OPERATION_READ_COMMENTS, c) == ACCESS_PARTIAL &&
+               access_decide(p, OPERATION_READ_CASES, c) != ACCESS_NONE;
+}

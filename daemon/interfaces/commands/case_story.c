@@ -324,6 +324,9 @@ static void customer_write(const Tale *tale, JsonWriter *w)
                 comment = quote_of(tale, response_text(&tale->deeds.answers[i], FIELD_COMMENT), COMMENT_CHARACTERS);
                 r = comment.data || !r ? &tale->deeds.answers[i] : r;
         }
+        /* A story has its case's number and times, so a mask hides nobody from a reader with partial access. */
+        if (!tale->deeds.may_quote && access_decide(&t->q->principal, OPERATION_READ_CASES, &tale->c) == ACCESS_PARTIAL)
+                comment = TEXT_NONE;
         if (r) /* only the steps name staff, and only those who agree to it */
                 r->entered_by = TEXT_NONE;
         wording_values(&(Facts){ .now = t->now, .c = &tale->c, .response = r, .rules = &t->config->rules, .language = t->eyes.language }, arena,

@@ -149,6 +149,8 @@ static bool period_filter_apply(Listing *l)
         }
         if (name->data && !text_is(*name, "all") && !report_period_named(*name, today, &period))
                 return filter_reject(l, FILTER_PERIOD, TEXT_NONE);
+        const bool is_whole_or_default = text_is(*name, "all") || text_is(*name, "30-days");
+        l->query.has_chosen_period = !is_whole_or_default;
         l->query.filter.from = day_start(l, period.from);
         l->query.filter.until = day_start(l, period.until);
         if (l->query.lists_comments && period.from > 0) {

@@ -52,6 +52,23 @@ static int comment_mask(const PageView *p, Arena *arena, ListRow *row)
         return 0;
 }
 
+/* Leaves only the masked comment, so that no page or export can show what would match it to a case. */
+static void row_detach_from_case(ListRow *row)
+{
+        static const Source NO_SOURCE = { .name = { "", 0 }, .zone = &ZONE_UTC };
+        ListRow bare = {
+                .c = { .state = CASE_CLOSED },
+                .response = { .source = &NO_SOURCE,
+                              .fields = row->response.fields,
+                              .arena = row->response.arena,
+                              .read = row->response.read },
+                .is_masked = true,
+                .comment = row->comment,
+        };
+        bare.response.values[FIELD_COMMENT] = row->response.values[FIELD_COMMENT];
+        *row = bare;
+}
+
 int list_row_load(const PageView *p, const CaseHit *hit, Arena *arena, ListRow *ret)
 {
         ListRow row = { .c = hit->c ? *hit->c : (Case){ 0 } };
@@ -80,6 +97,8 @@ int list_row_load(const PageView *p, const CaseHit *hit, Arena *arena, ListRow *
         r = row.is_masked ? comment_mask(p, arena, &row) : 0;
         if (r < 0)
                 return r;
+        if (row.is_masked && !row.may_quote && principal_could_identify_comment(&p->principal, c))
+                row_detach_from_case(&row);
         if (!row.customer.data)
                 row.customer = arena_capital(arena, text_from(phrase(p->eyes.language, PHRASE("a customer"))));
         *ret = row;

@@ -216,6 +216,7 @@ static bool listing_run_and_write_open(Listing *l)
                      J_INTEGER("pages", MAX_OF((l->results.total + PAGE_ROWS - 1) / PAGE_ROWS, (size_t)1)),
                      J_INTEGER("page_number", page), J_INTEGER("previous_page", page - 1),
                      J_INTEGER("next_page", l->results.has_more ? page + 1 : 0));
+        json_field_bool(&q->json, "withholds_comments", l->results.withholds_comments);
         json_field_open(&q->json, "rows", '[');
         for (size_t i = 0; i < l->results.count; i++) {
                 ListRow row;

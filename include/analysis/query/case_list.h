@@ -39,6 +39,7 @@ typedef struct CaseQuery {
         Text search;
         const Expr *topic;
         WallTime previous_from, previous_until; /* The previous period, with which the topic counts are compared. */
+        bool has_chosen_period; /* The reader chose filter.from and filter.until, so they may single out a case. */
         CommentExtent extent;
         bool lists_comments; /* Return one hit for each response with a comment, newest first, instead of one for each case. */
         bool reads_fields;   /* The filter tests response fields, so only cases with full access are listed. */
@@ -53,6 +54,7 @@ typedef struct CaseHit {
         int64_t rank;     /* The sort key. This and the following members are internal to the search. */
         uint8_t level;    /* The reader's AccessLevel for the case. */
         bool is_match;
+        bool is_identifiable; /* In a list of comments: see principal_could_identify_comment(). */
 } CaseHit;
 
 typedef struct TopicTally {
@@ -63,6 +65,7 @@ typedef struct CaseResults {
         CaseHit *hits;
         size_t count, skipped, total;
         bool has_more;
+        bool withholds_comments; /* The filters leave too few cases to keep their masked comments anonymous. */
         TopicTally *topics;  /* In a list of comments, a tally for each configured topic, regardless of the topic filter. */
         int64_t comments;    /* The number of matching comments, regardless of the topic filter. */
         int64_t sample_step; /* If this is above 1, the topic tallies are estimated from one in every sample_step comments. */

@@ -97,3 +97,7 @@ AccessLevel access_decide(const Principal *p, Operation operation, const Case *c
 /* Returns whether the Accounts page shows the principal the value of the case's account. That takes full access to
  * the case, or partial access and membership of reports.readers. */
 bool principal_sees_value(const Principal *p, const Case *c);
+
+/* Returns whether the principal gets the case's comments only masked, but sees its customer's name elsewhere. Anything
+ * that both places show, such as a time or a score, would then tell who wrote the comment. */
+bool principal_could_identify_comment(const Principal *p, const Case *c);
