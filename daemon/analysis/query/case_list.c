@@ -2,6 +2,15 @@
 
 #include "case_search.h"
 
+static bool comments_are_visible(const CaseQuery *query, const Case *c)
+{
+        Principal reader = query->principal;
+        for (size_t i = 0; i < query->grantors.count; i++)
+                if (access_decide(&query->grantors.items[i], OPERATION_READ_COMMENTS, c) == ACCESS_NONE)
+                        reader.has_counted_cases = false;
+        return access_decide(&reader, OPERATION_READ_COMMENTS, c) != ACCESS_NONE;
+}
+
 static bool case_is_visible(const CaseQuery *query, const Case *c)
 {
         const Principal *p = &query->principal;
@@ -11,7 +20,7 @@ static bool case_is_visible(const CaseQuery *query, const Case *c)
         if (query->reads_fields && access_decide(p, OPERATION_READ_CASES, c) != ACCESS_FULL)
                 return false;
         if (query->lists_comments)
-                return access_decide(p, OPERATION_READ_COMMENTS, c) != ACCESS_NONE;
+                return comments_are_visible(query, c);
         return access_decide(p, OPERATION_READ_CASES, c) >= (query->topic ? ACCESS_FULL : ACCESS_PARTIAL);
 }
 

@@ -57,10 +57,10 @@ typedef struct SearchRun {
         AccessLevel last_level;
         bool is_last_identifiable;
         int64_t identifiable_cases; /* The number of such candidates from the period. */
-        bool has_masked;     /* At least one candidate lacks full access. */
-        size_t rows;         /* The number of rows visited so far. */
-        size_t next;         /* The index that candidate_lookup() tries first. */
-        int64_t dated_cases; /* The number of candidates from the period or the previous one. */
+        bool has_masked;            /* At least one candidate lacks full access. */
+        size_t rows;                /* The number of rows visited so far. */
+        size_t next;                /* The index that candidate_lookup() tries first. */
+        int64_t dated_cases;        /* The number of candidates from the period or the previous one. */
 } SearchRun;
 
 static void yield_periodically(SearchRun *run)

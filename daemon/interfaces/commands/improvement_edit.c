@@ -203,8 +203,10 @@ static int edit_validate_and_save(const PageView *p, Txn *tx, const ImprovementE
                                    PHRASE("someone else has changed this improvement; check it and save again"));
                 return 0;
         }
-        return m->number == 0 ? improvement_add_unless_duplicate(tx, m)
-                              : improvement_save(tx, p->principal.person, &before, m);
+        if (m->number == 0)
+                return improvement_add_unless_duplicate(tx, m);
+        const int r = improvement_editor_record(p, &before, m);
+        return r < 0 ? r : improvement_save(tx, p->principal.person, &before, m);
 }
 
 static void edit_run(Request *q, const ImprovementEdit *edit, Session *session, WallTime now)

@@ -28,6 +28,12 @@ typedef enum CommentExtent {
         EXTENT_MAX,
 } CommentExtent;
 
+/* The people from whom a principal's has_counted_cases comes. It then covers only comments that all of them may read. */
+typedef struct Grantors {
+        const Principal *items;
+        size_t count;
+} Grantors;
+
 /* A member that is zero or absent does not filter. */
 typedef struct CaseQuery {
         Principal principal;
@@ -41,6 +47,7 @@ typedef struct CaseQuery {
         WallTime previous_from, previous_until; /* The previous period, with which the topic counts are compared. */
         bool has_chosen_period; /* The reader chose filter.from and filter.until, so they may single out a case. */
         CommentExtent extent;
+        Grantors grantors;
         bool lists_comments; /* Return one hit for each response with a comment, newest first, instead of one for each case. */
         bool reads_fields;   /* The filter tests response fields, so only cases with full access are listed. */
         bool is_counted;     /* Compute the total. A page past the end then gives the last page. */
