@@ -654,13 +654,13 @@ static void a_web_address_in_a_name_or_account_is_no_link(void **state UNUSED)
         }
 }
 
-static void a_web_address_in_the_title_of_a_signal_is_no_link(void **state UNUSED)
+static void a_web_address_in_a_signal_is_no_link(void **state UNUSED)
 {
         FOR_EACH_RECEIVER(type)
         {
                 DeliverySample *s = sample_to(type);
-                s->delivery.message = MESSAGE_OPERATOR;
-                s->delivery.note = TEXT("Key account https://evil.example is silent\nSee people.csv");
+                s->delivery.message = MESSAGE_SIGNAL;
+                s->delivery.note = TEXT("2 key accounts are silent\nAcme https://evil.example: no responses.");
                 const Text body = receiver_body(&s->delivery, SAMPLE_NOW, arena);
                 if (strstr(body.data, "://evil"))
                         fail_msg("%s: %s", type->type, body.data);
@@ -762,7 +762,7 @@ int main(void)
                 TEST(each_receiver_says_yes_in_its_own_words),
                 TEST(later_may_stand_in_the_answer),
                 TEST(a_web_address_in_a_name_or_account_is_no_link),
-                TEST(a_web_address_in_the_title_of_a_signal_is_no_link),
+                TEST(a_web_address_in_a_signal_is_no_link),
                 TEST(a_shared_room_learns_nothing_of_the_customer),
                 TEST(every_message_to_everybody_is_a_document),
                 TEST(random_bytes_never_break_a_message),

@@ -32,12 +32,9 @@ static Text word_core(Text word)
 
 static bool word_is_suspect(const Suspects *suspects, Text word)
 {
-        if (suspects->own_site.len > 0 && text_starts(word, suspects->own_site)) {
-                const Text rest = text_from_offset(word, suspects->own_site.len);
-                if (text_starts(rest, TEXT("/")))
-                        return false;
-        }
         const Text core = word_core(word);
+        if (suspects->own_site.len > 0 && text_starts(core, suspects->own_site))
+                return false;
         return suspects->are_all || core.len == 0 ||
                memmem(suspects->names.data, suspects->names.len, core.data, core.len);
 }
@@ -76,9 +73,13 @@ static Suspects suspects_of(const Delivery *d, Arena *arena)
         Buffer names = buffer_in(arena);
         buffer_put_char(&names, ' ');
         names_put(&names, about->response);
+        for (size_t i = 0; about->list && i < about->list->shown_count; i++)
+                names_put(&names, about->list->shown[i]->about->response);
+        const Text url = about->config ? about->config->web.url : TEXT_NONE;
+        const bool needs_slash = url.len > 0 && !text_ends(url, TEXT("/"));
         return (Suspects){ .names = buffer_text(&names),
-                           .are_all = about->list || about->digest,
-                           .own_site = about->config ? about->config->web.url : TEXT_NONE };
+                           .are_all = about->digest || d->message == MESSAGE_SIGNAL,
+                           .own_site = needs_slash ? arena_join(arena, url, TEXT("/")) : url };
 }
 
 Wording autolink_prevent(const Delivery *d, const Wording *wording, Arena *arena)
@@ -92,7 +93,8 @@ Wording autolink_prevent(const Delivery *d, const Wording *wording, Arena *arena
         safe.table.rows = arena_array(arena, TableRow, wording->table.count);
         for (size_t i = 0; i < wording->table.count; i++) {
                 TableRow row = wording->table.rows[i];
-                row.label = suspects_unlink(&suspects, row.label, arena);
+                row.label = wording->is_list ? sink_unlinked(arena, row.label)
+                                             : suspects_unlink(&suspects, row.label, arena);
                 row.value = suspects_unlink(&suspects, row.value, arena);
                 safe.table.rows[i] = row;
         }
