@@ -172,6 +172,21 @@ def test_unsubscribing_and_bounces_last_also_after_erasure(env: Env, database: s
 
 
 @DATABASES
+def test_an_unsubscription_follows_the_customer_to_a_new_address(env: Env, database: str) -> None:
+    shop = Shop(env, database).start(complaint("Olga", "ana", mail="olga@example.org"))
+    received = shop.mail("olga@example.org", "received")
+    assert one_click(received) == 200
+    shop.ctl("contact", 1, "--by", "ana")
+    shop.ctl("close", 1, "--by", "ana", "--outcome", "declined")
+    shop.produce(complaint("Olga", "ana", "Again.", mail="olga@work.example"))
+    eventually(lambda: "stopped" in json.dumps(shop.ctl("export", "--customer", "Olga")), "the new address is stopped")
+
+    shop.produce(complaint("Tom", "ana", mail="tom@example.org"))
+    shop.mail("tom@example.org", "received")
+    assert not shop.mails("olga@work.example")
+
+
+@DATABASES
 def test_nothing_is_sent_twice_after_a_restore(env: Env, database: str) -> None:
     shop = Shop(env, database, ask_after="3 seconds").start(complaint("Early", "ana", mail="early@example.org"))
     shop.mail("early@example.org", "received")
