@@ -212,12 +212,12 @@ static Text quote_of(const Digesting *g, const Mask *mask, Text text, Arena *scr
                                     outside_words(scratch, mask_apply(mask, text, scratch), WORDS_CHARACTERS));
 }
 
-static void words_take(const Digesting *g, const Deeds *deeds, Voice *v, Arena *scratch)
+static void words_take(const Digesting *g, const Deeds *deeds, bool is_won, Voice *v, Arena *scratch)
 {
         v->may_quote = deeds->may_quote;
         const Mask mask = deeds_mask(deeds, g->config, !v->may_quote, scratch);
-        /* The score and the ending would lead a reader with partial access to the case, and so to the name. */
-        if (v->access == ACCESS_PARTIAL && !v->may_quote)
+        /* A recovery is told with its dates, which lead a reader with partial access to the case, and so to the name. */
+        if (is_won && v->access == ACCESS_PARTIAL && !v->may_quote)
                 return;
         for (size_t i = 0; i < deeds->answer_count && !v->words.data; i++)
                 v->words = quote_of(g, &mask, response_text(&deeds->answers[i], FIELD_COMMENT), scratch);
@@ -256,7 +256,7 @@ static int voice_read(const Digesting *g, Voice *v)
         v->may_quote = false;
         v->cause = arena_text(g->arena, config_cause(g->config, c.cause));
         if (!v->is_forgotten)
-                words_take(g, &deeds, v, scratch);
+                words_take(g, &deeds, text_is(c.outcome, outcome_text(OUTCOME_RECOVERED)), v, scratch);
         return 0;
 }
 

@@ -290,7 +290,9 @@ static int customer_text(const Digesting *g, const Voice *v, Text *ret)
                 return r;
         *ret = v->may_quote ? both(g, s.values[WORDING_CUSTOMER_FIRST], ", ", s.values[WORDING_ACCOUNT])
                             : arena_capital(g->arena, say(g, PHRASE("a customer")));
-        if (s.values[WORDING_SCORE].data)
+        /* A reader with partial access could match a masked comment to a name by its score. */
+        const bool hides_score = v->access == ACCESS_PARTIAL && !v->may_quote && v->words.data;
+        if (s.values[WORDING_SCORE].data && !hides_score)
                 *ret = arena_join(g->arena, *ret, TEXT(" ("), s.values[WORDING_SCORE], TEXT(")"));
         return 0;
 }

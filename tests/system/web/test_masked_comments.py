@@ -83,3 +83,19 @@ def test_an_improvement_shows_its_owner_only_what_its_authors_may_read(env: Env)
     assert shown("cleo", number) == [SOUTH]
     company.page("joe", "improvements", f"number={number}").submit(owner="joe")
     assert shown("joe", number) == []
+
+
+def test_a_digest_gives_nothing_to_match_a_masked_comment_by(env: Env) -> None:
+    company = company_with_a_manager_further_up(env)
+    company.main["digest"] = {"readers": ({"to": ["vera", "rita"], "role": "finance"},)}
+    company.start(complaint("Maria", "ana", NORTH), complaint("Tom", "dan", SOUTH))
+    company.ctl("contact", 2, "--by", "dan")
+    company.ctl("close", 2, "--by", "dan", "--outcome", "recovered")
+
+    def quotes(who: str) -> dict[str, bool]:
+        """By comment: whether it is shown with its score."""
+        voices = company.ctl("digest", who, "--until", day(2))["voices"]
+        return {voice["masked"].strip("“”"): "(" in voice["who"] for voice in voices if voice.get("masked")}
+
+    assert quotes("rita") == {NORTH: True, SOUTH: True}
+    assert quotes("vera") == {NORTH: False}
