@@ -14,7 +14,7 @@ DAY = timedelta(days=1)
 
 
 def file_beside(scene: Scene, suffix: str, age: timedelta) -> Path:
-    file = Path(f"{scene.daemon.store}{suffix}")
+    file = scene.daemon.log.with_name(f"closedloop.db{suffix}")
     file.write_text("Maria", encoding="utf-8")
     written_at = (datetime.now(UTC) - age).timestamp()
     os.utime(file, (written_at, written_at))
