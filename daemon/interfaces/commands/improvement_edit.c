@@ -205,8 +205,8 @@ static int edit_validate_and_save(const PageView *p, Txn *tx, const ImprovementE
         }
         if (m->number == 0)
                 return improvement_add_unless_duplicate(tx, m);
-        const int r = improvement_editor_record(p, &before, m);
-        return r < 0 ? r : improvement_save(tx, p->principal.person, &before, m);
+        improvement_note_editor(&p->principal, &before, m);
+        return improvement_save(tx, p->principal.person, &before, m);
 }
 
 static void edit_run(Request *q, const ImprovementEdit *edit, Session *session, WallTime now)

@@ -7,7 +7,6 @@
 #include "commands/command.h"
 #include "config/taxonomy.h"
 #include "stats/improvement.h"
-#include "store/meta.h"
 
 enum {
         /* A list shows at most this many effects, because computing one reads up to half a year of cases. */
@@ -42,37 +41,25 @@ bool improvement_is_own(const Improvement *m, const Principal *principal)
         return principal->kind == PRINCIPAL_PERSON && text_equal(m->owner, principal->person);
 }
 
-/* The meta table has the last person who changed what an improvement shows, or to whom. */
-static const char *editor_key(const Improvement *m, Arena *arena)
-{
-        return arena_textf(arena, "improvement_editor %lld", (long long)m->number).data;
-}
-
-int improvement_editor_record(const PageView *p, const Improvement *before, const Improvement *m)
+void improvement_note_editor(const Principal *editor, const Improvement *before, Improvement *m)
 {
         const bool has_other_subject = !text_equal(before->cause, m->cause) || !text_equal(before->topic, m->topic) ||
                                        !text_equal(before->unit, m->unit);
-        const bool is_taken_over = !text_equal(before->owner, m->owner) && improvement_is_own(m, &p->principal);
-        if (!has_other_subject && !is_taken_over)
-                return 0;
-        return store_meta_set(session_store(p->session), editor_key(m, p->q->arena), p->principal.person);
+        const bool is_taken_over = !text_equal(before->owner, m->owner) && improvement_is_own(m, editor);
+        if (has_other_subject || is_taken_over)
+                m->scoped_by = editor->person;
 }
 
-int improvement_grantors_load(const PageView *p, const Improvement *m, Grantors *ret)
+Grantors improvement_grantors(const PageView *p, const Improvement *m)
 {
-        Text editor = TEXT_NONE;
-        const int r = store_meta_get(session_store(p->session), editor_key(m, p->q->arena), p->q->arena, &editor);
-        if (r < 0)
-                return r;
         /* The administrator and unrestricted tokens have no person, and set no limit. */
-        const Text people[] = { m->created_by, editor };
+        const Text people[] = { m->created_by, m->scoped_by };
         Principal *principals = arena_array(p->q->arena, Principal, COUNT_OF(people));
         size_t count = 0;
         for (size_t i = 0; i < COUNT_OF(people); i++)
                 if (people[i].data)
                         principals[count++] = principal_of_person(p->config, people[i], p->now);
-        *ret = (Grantors){ principals, count };
-        return 0;
+        return (Grantors){ principals, count };
 }
 
 bool improvement_load_or_fail_request(const PageView *p, int64_t number, Improvement *ret)

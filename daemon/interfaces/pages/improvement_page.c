@@ -129,15 +129,11 @@ static bool matching_rows_write(const PageView *p, const Improvement *m, const c
                                     .cause = m->cause,
                                     .limit = p->principal.has_counted_cases ? OWNER_ROWS_SHOWN : ROWS_SHOWN,
                                     .from = zone_day_begins(p->eyes.zone, improvement_cost_period_first_day(p, m)) };
-        Grantors grantors = { 0 };
-        if (p->principal.has_counted_cases &&
-            !store_answered(q, p->session, improvement_grantors_load(p, m, &grantors)))
-                return false;
         const CaseQuery query = { p->principal,
                                   p->config,
                                   filter,
                                   .topic = topic ? topic->when : NULL,
-                                  .grantors = grantors,
+                                  .grantors = improvement_grantors(p, m),
                                   .lists_comments = lists_comments,
                                   .is_counted = true };
         CaseResults found = { 0 };

@@ -227,7 +227,7 @@ static int absences_rename(Renaming *x, Arena *arena)
         X(signal,       name,      "kind = " N_TALLY_OWNER, "kind")
 #define OTHER_COLUMNS(X) \
         X(delivery, instead_of) X(passed, recipient) X(score_version, owner) X(silence, author) X(silence, changed_by) \
-        X(improvement, owner) X(improvement, created_by)
+        X(improvement, owner) X(improvement, created_by) X(improvement, scoped_by)
 
 #define UPDATE_FROM_MAP(table, column, value) \
         "UPDATE " #table " SET " #column " = " value " FROM (SELECT DISTINCT key AS old_id, value AS new_id FROM " \

@@ -13,9 +13,9 @@ bool improvement_allows(const Improvement *m, const Principal *principal, Operat
  * matching cases, and the latest masked comments that its grantors may read. */
 bool improvement_is_own(const Improvement *m, const Principal *principal);
 /* The grantors are whoever started the improvement, and whoever last changed its cause, topic or unit or took it over. */
-int improvement_grantors_load(const PageView *p, const Improvement *m, Grantors *ret) MUST_CHECK;
-/* Makes the user a grantor if their edit is such a change. Call it inside the edit's transaction. */
-int improvement_editor_record(const PageView *p, const Improvement *before, const Improvement *m) MUST_CHECK;
+Grantors improvement_grantors(const PageView *p, const Improvement *m);
+/* Makes the editor a grantor if their edit is such a change. */
+void improvement_note_editor(const Principal *editor, const Improvement *before, Improvement *m);
 /* Loads an improvement. Fails with ERROR_NOT_FOUND if it does not exist or the user may not read it. */
 bool improvement_load_or_fail_request(const PageView *p, int64_t number, Improvement *ret);
 /* Returns the first day (since 1970) of the period whose matching cases are shown with the improvement. */

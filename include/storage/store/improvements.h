@@ -26,6 +26,7 @@ typedef struct Improvement {
         int64_t due_day;
         int64_t done_day; /* 0 unless it is done */
         Text created_by;  /* absent: the administrator, or a token without a person */
+        Text scoped_by;   /* Who last changed the cause, topic or unit, or took it over; absent: no person did. */
         WallTime created_at;
         WallTime closed_at; /* when it was recorded as done or dropped */
         WallTime remind_at; /* unset: no reminder is pending */

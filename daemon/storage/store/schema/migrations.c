@@ -930,6 +930,9 @@ const char *const schema_migrations[] = {
         /* Too-old cases are no longer overdue. */
         "UPDATE figure SET overdue = (SELECT count(*) FROM cases WHERE state < 3 AND state = 1 AND mode = 0 AND is_drill = 0 "
         "AND coalesce(agreed_until, window_ends_at) < overdue_at);",
+
+        /* version 38 */
+        "ALTER TABLE improvement ADD COLUMN scoped_by TEXT;",
 };
 /* clang-format on */
 

@@ -712,6 +712,7 @@ static const Column IMPROVEMENT[] = {
         { OF(Improvement, created_at), FIXED },
         { OF(Improvement, closed_at) },
         { OF(Improvement, remind_at) },
+        { OF(Improvement, scoped_by), OURS },
 };
 
 static const Column DISCONTINUITY[] = {
