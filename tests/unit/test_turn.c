@@ -219,9 +219,7 @@ static void a_signed_in_owner_opens_a_case_without_a_leak(void **state)
         const Principal p = {
                 .kind = PRINCIPAL_PERSON, .config = session_config(s->session), .now = TUESDAY, .person = alert->recipient
         };
-        int32_t sequence = 0;
-        assert_int_equal(access_sequence_without_link(s->session, &p, alert->case_number, s->arena, &sequence), 0);
-        assert_int_equal(sequence, 1);
+        assert_int_equal(access_check_without_link(s->session, &p, alert->case_number, s->arena), 0);
 }
 
 /* ---- room ------------------------------------------------------------------------------------------------------- */

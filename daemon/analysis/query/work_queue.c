@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "case/call_progress.h"
+#include "case/overdue.h"
 #include "case/substitute.h"
 #include "query/query.h"
 #include "store/case_scan.h"
@@ -249,8 +250,10 @@ static int task_item_add(const QueueBuild *b, const Task *t, const Person *perso
                 return (is_owner ? queue->is_partial : is_keeper) ? planned_call_add(b, t->c, f, queue) : 0;
         if (f->kind == FOLLOW_UP_HELP)
                 return is_keeper ? help_or_reply_item_add(b, t, queue) : 0;
-        if (f->kind == FOLLOW_UP_REPLY)
-                return is_keeper || is_owner ? help_or_reply_item_add(b, t, queue) : 0;
+        if (f->kind == FOLLOW_UP_REPLY) {
+                const bool has_to_answer = is_owner || (is_keeper && !reply_has_returned(&b->staff, t->c, f));
+                return has_to_answer ? help_or_reply_item_add(b, t, queue) : 0;
+        }
         if (f->kind == FOLLOW_UP_OUTCOME && is_keeper)
                 item_add(b, t->c,
                          (WorkItem){

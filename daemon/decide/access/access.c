@@ -141,10 +141,6 @@ static AccessLevel access_level_for_case(const Principal *p, const Case *c)
                 return ACCESS_NONE;
         if (p->person.data && case_mode_tells_nobody(c->mode))
                 return ACCESS_NONE;
-        const FollowUp *reply = follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
-        /* Whoever must reply to the customer, in place of an absent or former owner, sees everything. */
-        if (reply && principal_has_owner_rights(p, reply->who))
-                return ACCESS_FULL;
         const AccessLevel level = p->person.data && c->is_drill ? ACCESS_NONE : access_level_by_role(p, c);
         return level == ACCESS_NONE && p->linked_case > 0 && c->number == p->linked_case ? ACCESS_PARTIAL : level;
 }

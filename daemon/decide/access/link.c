@@ -2,6 +2,8 @@
 
 #include <errno.h>
 
+#include "case/delivery_key.h"
+#include "case/overdue.h"
 #include "case/substitute.h"
 #include "config/team_channel.h"
 #include "store/outbox.h"
@@ -46,17 +48,19 @@ static int owners_work_was_sent_to(Store *store, const Case *c, Text person, Are
 
 int principal_add_cover(Session *session, const Case *c, Arena *arena, Principal *p)
 {
-        if (p->kind != PRINCIPAL_PERSON || text_equal(p->person, c->owner))
+        if (!p->person.data || p->kind == PRINCIPAL_TEAM || text_equal(p->person, c->owner))
                 return 0;
+        Txn tx = txn_new(session, arena, p->now);
+        const Staff staff = txn_staff(&tx);
+        const Party owner = roster_party(staff.roster, c->owner, p->now);
         const FollowUp *reply = follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
-        if (reply && principal_has_owner_rights(p, reply->who)) {
+        if (reply && principal_has_owner_rights(p, reply->who) && !reply_has_returned(&staff, c, reply)) {
                 p->covered_case = c->number;
                 return 0;
         }
 
-        Txn tx = txn_new(session, arena, p->now);
-        const Staff staff = txn_staff(&tx);
-        const Party owner = roster_party(staff.roster, c->owner, p->now);
+        if (p->kind != PRINCIPAL_PERSON)
+                return 0;
         if (!party_includes(substitute_find(&staff, owner, COVERING_REQUESTS, TEXT_NONE, arena).party, p->person))
                 return 0;
         const int was_sent = owners_work_was_sent_to(tx.store, c, p->person, arena);
@@ -79,6 +83,9 @@ static bool is_or_stands_in_for(const Subject *s, Text person, Text other)
 
 static bool is_responsible_for_follow_up(const Subject *s, Text person, const FollowUp *f)
 {
+        const Staff staff = ladder_staff(&s->scene);
+        if (f->kind == FOLLOW_UP_REPLY && reply_has_returned(&staff, &s->c, f))
+                return is_or_stands_in_for(s, person, s->c.owner);
         return is_or_stands_in_for(s, person, f->who) || group_has(roster_group(s->scene.roster, f->who), person);
 }
 
@@ -130,30 +137,139 @@ static bool was_claimed_from_group(const Principal *p, const EventRow *newest, i
         return before && before->event.owner_is_group && principal_has_owner_rights(p, before->event.owner);
 }
 
-/* A holder without a role needs a link that was issued since the last hand-over, and must not be a former owner. A
- * delegate needs such a recent link too, because they stand in only once they are notified. */
-int access_link_opens(Store *store, const CaseLink *link, Arena *arena, bool *ret)
+/* Returns whether a route's `inform` or a step of the current escalation has named the message's recipient. Steps
+ * that tell the owner or a superior name only a role. */
+static bool names_recipient(const Subject *s, const Delivery *row)
+{
+        if (row->epoch != s->c.epoch)
+                return false;
+        if (row->why == RECIPIENT_INFORM)
+                return true;
+        if (delivery_step(row) < 0)
+                return false;
+        if (row->why == RECIPIENT_DELEGATE)
+                return s->scene.owner.person && text_equal(s->scene.owner.person->delegate,
+                                                           row->instead_of.data ? row->instead_of : row->recipient);
+        return row->why == RECIPIENT_PERSON || row->why == RECIPIENT_GROUP || row->why == RECIPIENT_FIELD;
+}
+
+static bool is_about_open_work(const Case *c, const Delivery *row)
+{
+        if (is_of_follow_up(row->message))
+                return delivery_follow_up(c, row) != NULL;
+        return row->epoch == c->epoch && (c->state != CASE_CLOSED || c->follow_ups.count > 0);
+}
+
+/* Returns whether the person for whom a forwarded message was meant still cannot get it: all their channels are
+ * disabled, or their own copy has failed. */
+static bool intended_recipient_is_unreachable(const Txn *tx, const Delivery *forwarded, const Delivery *rows, int count)
+{
+        const Person *intended = roster_person(&tx->config->roster, forwarded->instead_of, tx->now);
+        if (!intended)
+                return false;
+        bool has_channel = false;
+        for (size_t i = 0; i < intended->channel_count; i++)
+                has_channel |= !session_address_is_disabled(tx->session, intended->channels[i], intended->id);
+
+        Delivery theirs = *forwarded;
+        theirs.recipient = intended->id;
+        bool has_state[DELIVERY_STATE_MAX] = { false };
+        for (int i = 0; i < count; i++)
+                has_state[rows[i].state] |= delivery_is_same_notification(&rows[i], &theirs);
+        return !has_channel || (has_state[DELIVERY_FAILED] && !has_state[DELIVERY_ACCEPTED]);
+}
+
+/* Returns 1 if a notification gives the person a part in the case that no role shows: the configuration names them or
+ * somebody for whom they stand in, or they have the open work of a colleague who cannot be notified. */
+static int is_involved_by_notification(const Txn *tx, const Subject *s, Text person)
+{
+        Delivery *rows;
+        const DeliveryFilter filter = { s->c.number, .limit = NOTIFICATIONS_MAX };
+        const int count = store_deliveries(tx->store, &filter, tx->arena, &rows);
+        for (int i = 0; i < count; i++) {
+                const Delivery *row = &rows[i];
+                if (!text_equal(row->recipient, person) || row->state == DELIVERY_DROPPED)
+                        continue;
+                const Text intended = row->instead_of.data ? row->instead_of : person;
+                if (names_recipient(s, row) && is_or_stands_in_for(s, person, intended))
+                        return 1;
+                if (row->instead_of.data && is_about_open_work(&s->c, row) &&
+                    intended_recipient_is_unreachable(tx, row, rows, count))
+                        return 1;
+        }
+        return MIN_OF(count, 0);
+}
+
+/* Returns 1 if somebody who is neither the owner nor a superior has a part in the case now. */
+static int is_involved(const Txn *tx, const Subject *s, const Principal *holder)
+{
+        Principal p = *holder;
+        int r = principal_add_cover(tx->session, &s->c, tx->arena, &p);
+        if (r < 0)
+                return r;
+        if (has_follow_up(s, p.person) || access_decide(&p, OPERATION_SETTLE, &s->c) != ACCESS_NONE)
+                return 1;
+
+        r = is_involved_by_notification(tx, s, p.person);
+        if (r != 0)
+                return r;
+
+        EventRow *events;
+        const int count = store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &events);
+        return count < 0 ? count : was_claimed_from_group(&p, events, count);
+}
+
+/* A delegate has that role at all times, but a part in the case only while they cover or a step names them. */
+static bool role_opens_case(RecipientKind role)
+{
+        return role != RECIPIENT_INFORM && role != RECIPIENT_DELEGATE;
+}
+
+int access_link_opens(Session *session, const CaseLink *link, Arena *arena, bool *ret)
 {
         const Principal *p = link->holder;
-        const bool is_informed = link->role == RECIPIENT_INFORM;
-        EventRow *events;
         if (case_mode_tells_nobody(link->c->mode))
                 return -ENOENT;
-        *ret = (!is_informed && link->role != RECIPIENT_DELEGATE) || principal_supervises(p, link->c->owner);
-        if (*ret)
+        if (role_opens_case(link->role) || principal_supervises(p, link->c->owner)) {
+                *ret = true;
                 return 0;
-        const int count = store_events(store, link->c->number, PAGE_ALL, arena, &events);
-        if (count < 0)
-                return count;
-        const EventRow *hand_over = events_last_owner(events, count);
-        const bool is_issued_since_hand_over = link->sequence >= (hand_over ? hand_over->sequence : 0);
-        const bool is_former_owner = is_informed && events_name_owner(events, count, p->person);
-        *ret = was_claimed_from_group(p, events, count) || (is_issued_since_hand_over && !is_former_owner);
+        }
+
+        Txn tx = txn_new(session, arena, p->now);
+        Subject s;
+        int r = subject_load(&tx, link->c->number, false, &s);
+        if (r < 0)
+                return r;
+        r = is_involved(&tx, &s, p);
+        subject_done(&s);
+        if (r < 0)
+                return r;
+        *ret = r > 0;
         return 0;
 }
 
-/* Returns the sequence of the person's newest notification whose link is still valid, or -ENOENT if they have none. */
-static int last_notification_sequence(Store *store, const Principal *p, int64_t number, Arena *arena)
+int access_had_work(Store *store, int64_t number, Text person, Arena *arena)
+{
+        EventRow *events;
+        int count = store_events(store, number, PAGE_ALL, arena, &events);
+        if (count < 0)
+                return count;
+        if (events_name_owner(events, count, person))
+                return 1;
+
+        Delivery *rows;
+        count = store_deliveries(store, &(DeliveryFilter){ number, .limit = NOTIFICATIONS_MAX }, arena, &rows);
+        for (int i = 0; i < count; i++) {
+                const Delivery *row = &rows[i];
+                const bool is_work = row->instead_of.data || delivery_is_to_assignee(row);
+                if (is_work && text_equal(row->recipient, person) && !delivery_has_ended_unsent(row))
+                        return 1;
+        }
+        return MIN_OF(count, 0);
+}
+
+/* Returns 0 if the person has a notification about the case whose link has not expired; otherwise -ENOENT. */
+static int recent_notification_require(Store *store, const Principal *p, int64_t number, Arena *arena)
 {
         Delivery *rows;
         const int count =
@@ -161,7 +277,7 @@ static int last_notification_sequence(Store *store, const Principal *p, int64_t 
         for (int i = 0; i < count; i++)
                 if (text_equal(rows[i].recipient, p->person) && !is_for_customer(rows[i].message) &&
                     rows[i].state != DELIVERY_DROPPED && wall_before(p->now, wall_add(rows[i].due_at, LINK_LASTS)))
-                        return rows[i].sequence;
+                        return 0;
         return count < 0 ? count : -ENOENT;
 }
 
@@ -180,26 +296,21 @@ static int past_involvement_require(Store *store, const Principal *p, int64_t nu
         return count < 0 ? count : -ENOENT;
 }
 
-int access_sequence_without_link(Session *session, const Principal *p, int64_t number, Arena *arena, int32_t *ret)
+int access_check_without_link(Session *session, const Principal *p, int64_t number, Arena *arena)
 {
         Txn tx = txn_new(session, arena, p->now);
         Subject s;
         int r = p->person.data ? subject_load(&tx, number, false, &s) : -ENOENT;
         if (r < 0)
                 return r;
-        const RecipientKind role = access_role(&s, p->person);
-        if ((role != RECIPIENT_INFORM && role != RECIPIENT_DELEGATE) || has_follow_up(&s, p->person) ||
-            access_decide(p, OPERATION_SETTLE, &s.c) != ACCESS_NONE)
-                r = s.c.sequence;
-        else
-                r = last_notification_sequence(tx.store, p, number, arena);
-        if (r == -ENOENT)
-                r = p->is_case_reader && !s.c.is_drill ? 0 : past_involvement_require(tx.store, p, number, arena);
+        const bool has_part = role_opens_case(access_role(&s, p->person)) || has_follow_up(&s, p->person) ||
+                              access_decide(p, OPERATION_SETTLE, &s.c) != ACCESS_NONE;
+        const bool reads_all = p->is_case_reader && !s.c.is_drill;
         subject_done(&s);
-        if (r < 0)
-                return r;
-        *ret = r;
-        return 0;
+        if (has_part || reads_all)
+                return 0;
+        r = recent_notification_require(tx.store, p, number, arena);
+        return r == -ENOENT ? past_involvement_require(tx.store, p, number, arena) : r;
 }
 
 static bool message_asks_to_act(Message message)
@@ -278,11 +389,11 @@ static int team_principal_restrict(const Txn *tx, const Link *link, Subject *s, 
                 return 0;
         int r = 0;
         const Principal recipient = principal_at_work(tx->session, link->person, p->now);
-        const CaseLink own = { &recipient, &s->c, access_role(s, link->person), link->sequence };
+        const CaseLink own = { &recipient, &s->c, access_role(s, link->person) };
         bool opens = false;
         int32_t history_end = 0;
         if (channel_is_listed_by_person(channel, roster_person(roster, link->person, p->now)))
-                r = access_link_opens(tx->store, &own, tx->arena, &opens);
+                r = access_link_opens(tx->session, &own, tx->arena, &opens);
         if (r >= 0 && opens)
                 r = access_history_end(tx->store, &own, tx->arena, &history_end);
         p->is_summary |= own.role == RECIPIENT_INFORM;

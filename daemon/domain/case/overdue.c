@@ -95,6 +95,13 @@ bool reply_is_owners_work(const Staff *staff, Party owner, const FollowUp *reply
         return staff_is_free(staff, owner);
 }
 
+bool reply_has_returned(const Staff *staff, const Case *c, const FollowUp *reply)
+{
+        const Party owner = roster_party(staff->roster, c->owner, staff->now);
+        return party_is_somebody(owner) && !text_equal(reply->who, party_id(owner)) &&
+               reply_is_owners_work(staff, owner, reply);
+}
+
 /* ---- after the due time ------------------------------------------------------------------------------------------ */
 
 /* Returns whether the assignee already has the same message on that day, less than one interval ago. An escalation

@@ -72,10 +72,9 @@ static void times_take(MessageReply *r, const Case *c, WallTime now)
 
 static int former_owner_check(MessageReply *r, Store *store, int64_t case_number)
 {
-        EventRow *newest = NULL;
-        const int count = store_events(store, case_number, PAGE_ALL, r->arena, &newest);
-        r->is_former_owner = events_name_owner(newest, count, r->person->id);
-        return MIN_OF(count, 0);
+        const int had_work = access_had_work(store, case_number, r->person->id, r->arena);
+        r->is_former_owner = had_work > 0;
+        return MIN_OF(had_work, 0);
 }
 
 /* An escalation for a missing call is over once the customer has been reached. */
@@ -164,8 +163,7 @@ static void case_find(Request *q, Session *session, WallTime now)
         if (r >= 0)
                 r = query_case(session, link.case_number, q->caller, now, q->arena, &s);
         if (r >= 0)
-                r = access_link_opens(session_store(session),
-                                      &(CaseLink){ &holder, &s.outlook.c, s.role, link.sequence }, q->arena,
+                r = access_link_opens(session, &(CaseLink){ &holder, &s.outlook.c, s.role }, q->arena,
                                       &reply->is_theirs);
         if (r >= 0)
                 times_take(reply, &s.outlook.c, now);

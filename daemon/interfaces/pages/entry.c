@@ -106,7 +106,7 @@ static void visit_context_load(Request *q, Session *session, WallTime now)
         if (r >= 0 && v->kind->resolve && !v->link.is_stable)
                 r = v->kind->resolve(session_store(session), &v->link, q->arena);
         if (r >= 0 && v->kind->is_of_case && v->link.is_stable)
-                r = access_sequence_without_link(session, &reader, v->link.case_number, q->arena, &v->link.sequence);
+                r = access_check_without_link(session, &reader, v->link.case_number, q->arena);
         q->error = request_error_from_errno(r);
 }
 

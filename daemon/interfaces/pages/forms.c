@@ -562,6 +562,8 @@ static void form_check_and_run(Request *q)
                 json_get(page, TEXT("call_report")) && text_is(result, "spoke") && v->action_count == 1;
         if (reports_call)
                 ((ActionArgs *)v->actions[0].arguments)->is_by_former_owner = true;
+        else if (!is_theirs && !v->refused.data && !v->link.team.data)
+                v->refused = text_from(PHRASE("the case is now assigned to someone else"));
         if ((is_theirs || reports_call) && v->errors.len == 0 && !v->refused.data)
                 next_action_run(v);
         else if (q->error)

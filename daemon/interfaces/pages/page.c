@@ -263,22 +263,26 @@ static int body_write(CasePage *page)
         return r < 0 ? r : earlier_write(p, c);
 }
 
-/* A former owner may have spoken to the customer without knowing of the hand-over. */
-static void call_report_form_write(const CasePage *page)
+/* A former owner, substitute or assignee may have spoken to the customer without knowing that the work has moved. */
+static int call_report_form_write(const CasePage *page)
 {
         const PageView *p = page->p;
-        if (case_is_forgotten(page->c) || page->c->mode == MODE_UNIT || !events_name_owner(page->newest, page->count, p->reader->id))
-                return;
+        if (case_is_forgotten(page->c) || page->c->mode == MODE_UNIT)
+                return 0;
+        const int had_work = access_had_work(session_store(p->session), page->c->number, p->reader->id, p->q->arena);
+        if (had_work <= 0)
+                return had_work;
         json_field_open(&p->q->json, "call_report", '{');
         page_form_state_write(page, TEXT("reached"));
         page_input_fields_write(p, 0);
         json_close(&p->q->json, '}');
+        return 0;
 }
 
-static int theirs_find(const PageView *p, const CaseSight *s, int64_t sequence, bool *ret)
+static int theirs_find(const PageView *p, const CaseSight *s, bool *ret)
 {
-        const CaseLink link = { &p->principal, &s->outlook.c, s->role, sequence };
-        return access_link_opens(session_store(p->session), &link, p->q->arena, ret);
+        const CaseLink link = { &p->principal, &s->outlook.c, s->role };
+        return access_link_opens(p->session, &link, p->q->arena, ret);
 }
 
 static int case_page_write(const PageView *view, bool with_next)
@@ -294,7 +298,7 @@ static int case_page_write(const PageView *view, bool with_next)
         if (r >= 0)
                 r = principal_add_cover(p->session, &s.outlook.c, q->arena, &covering.principal);
         if (r >= 0)
-                r = theirs_find(p, &s, p->link.sequence, &has_it);
+                r = theirs_find(p, &s, &has_it);
         const bool reads_all = r >= 0 && p->principal.is_case_reader &&
                                access_decide(&p->principal, OPERATION_READ_CASES, &s.outlook.c) == ACCESS_FULL;
         if (reads_all)
@@ -316,9 +320,7 @@ static int case_page_write(const PageView *view, bool with_next)
                      J_BOOL("is_read_only", reads_all && !has_it),
                      J_TEXT("has_it", page_name(p, c->owner)));
         CasePage page = { p, &s, c, events, count, history_end, .has_words = s.role != RECIPIENT_INFORM };
-        r = has_it || reads_all ? body_write(&page) : 0;
-        if (!has_it && !reads_all)
-                call_report_form_write(&page);
+        r = has_it || reads_all ? body_write(&page) : call_report_form_write(&page);
         if (r >= 0)
                 page_saved_write(&page);
         if (r >= 0 && with_next)
@@ -383,7 +385,7 @@ static int entry_write(const PageView *p, const Delivery *entry)
         bool is_theirs = false;
         int r = query_case(p->session, entry->case_number, p->reader->id, p->now, p->q->arena, &s);
         if (r >= 0)
-                r = theirs_find(p, &s, entry->sequence, &is_theirs);
+                r = theirs_find(p, &s, &is_theirs);
         if (r < 0)
                 return r;
         const Case *c = &s.outlook.c;

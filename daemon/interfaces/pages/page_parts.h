@@ -43,7 +43,7 @@ Text page_time_input_value(const PageView *p, WallTime t); /* Formats a time for
 /* Writes an open case's response deadline, unless an appointment stands in its place, and what became of that. */
 void page_call_due_write(const PageView *p, const Case *c);
 Text page_token(const PageView *p, const Case *c, int32_t sequence);  /* Returns the token for the user's link to a case. */
-/* Returns a token that grants no more than access_decide() already allows the user. */
+/* Returns the token for a link to the case as it is now. */
 Text page_listed_token(const PageView *p, const Case *c);
 
 /* The data from which a case page is written for one user. */

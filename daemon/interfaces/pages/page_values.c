@@ -44,9 +44,7 @@ Text page_token(const PageView *p, const Case *c, int32_t sequence)
         return link_token(p->config->web.key.value, &link, p->q->arena);
 }
 
-/* A token with a sequence number lets its holder act on the case, as a notification's link does, so other users get
- * sequence 0. */
 Text page_listed_token(const PageView *p, const Case *c)
 {
-        return page_token(p, c, access_decide(&p->principal, OPERATION_SETTLE, c) != ACCESS_NONE ? c->sequence : 0);
+        return page_token(p, c, c->sequence);
 }

@@ -1,6 +1,7 @@
-/* link.h - decides what access a signed link, reply address or chat button gives. In addition to what
- * access_decide() allows, a link opens its case to anybody who is involved in the case: substitutes, people who were
- * asked for help or informed, and the owner of a drill.
+/* link.h - decides what access a signed link, reply address or chat button gives. It proves who its holder is, and
+ * the rights follow from their part in the case now. In addition to what access_decide() allows, a case opens to
+ * whoever has work in it or stands in for such a person, to those whom a route informs or a step names, and to the
+ * owner of a drill.
  * Errors:  negative errno from the store.
  * Called:  on a reader connection. */
 #pragma once
@@ -13,7 +14,8 @@
 Principal principal_at_work(Session *session, Text id, WallTime now);
 
 /* Gives a person the owner's rights in this case if they substitute for the owner now and were sent work in it, or if
- * the customer's message waits for their reply. Leaves tokens and team links unchanged. */
+ * the customer's message waits for their reply. Only the latter applies to a personal token, and neither
+ * to a team link. */
 int principal_add_cover(Session *session, const Case *c, Arena *arena, Principal *p) MUST_CHECK;
 
 /* Returns the person's current role in the case. RECIPIENT_INFORM means that they have none, and may not see the
@@ -27,16 +29,17 @@ typedef struct CaseLink {
         const Principal *holder;
         const Case *c;
         RecipientKind role; /* from access_role() */
-        int64_t sequence;   /* the case's event sequence number when the link was issued */
 } CaseLink;
 
-/* Sets *ret to whether the link still opens its case; false means that the case has moved on to somebody else.
- * Returns -ENOENT for a shadow or control case, which no link opens. */
-int access_link_opens(Store *store, const CaseLink *link, Arena *arena, bool *ret) MUST_CHECK;
-/* Finds the CaseLink.sequence to use for a person who is signed in and presents no link: the sequence of the best
- * link that they were sent or could get from a page. Returns -ENOENT if there is no such case, or if they were never
- * involved in it. */
-int access_sequence_without_link(Session *session, const Principal *p, int64_t number, Arena *arena, int32_t *ret) MUST_CHECK;
+/* Sets *ret to whether the holder has a part in the case now; if not, they may only learn who has it. Returns -ENOENT
+ * for a shadow or control case, which no link opens. */
+int access_link_opens(Session *session, const CaseLink *link, Arena *arena, bool *ret) MUST_CHECK;
+/* Returns 1 if the person has owned the case or was sent work in it, 0 if not, or a negative errno. They may have
+ * spoken to the customer, and can report that after their rights have ended. */
+int access_had_work(Store *store, int64_t number, Text person, Arena *arena) MUST_CHECK;
+/* For a person who is signed in and presents no link. Returns -ENOENT if there is no such case, or if they could have
+ * no link to it. */
+int access_check_without_link(Session *session, const Principal *p, int64_t number, Arena *arena) MUST_CHECK;
 /* Sets *ret to the sequence of the event that took the case from the link's holder, or to INT32_MAX if they may see
  * all events. They may see that this event happened, but not its note, nor what others wrote later. */
 int access_history_end(Store *store, const CaseLink *link, Arena *arena, int32_t *ret) MUST_CHECK;

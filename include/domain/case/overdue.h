@@ -33,3 +33,5 @@ StepList overdue_notify(const LadderScene *scene, FollowUp *work, Arena *arena);
 /* Returns whether the owner has to answer the customer's message, whoever was given it. A substitute has it only until
  * the owner is back. A part-timer's delegate keeps it, because no notice tells the owner of it after a day off. */
 bool reply_is_owners_work(const Staff *staff, Party owner, const FollowUp *reply);
+/* Returns whether the message was given to somebody else, who no longer has to answer it. */
+bool reply_has_returned(const Staff *staff, const Case *c, const FollowUp *reply);

@@ -53,7 +53,7 @@ struct MessageReply {
         const char *refusal;
         bool is_theirs;
         Leaders teams; /* as in the person's Principal */
-        bool is_former_owner; /* and the case is not theirs in any other role */
+        bool is_former_owner; /* or a former substitute or assignee, and the case is not theirs in any other role */
         bool is_report;       /* the reply was taken as a former owner's report of a call */
         Request q;
 };

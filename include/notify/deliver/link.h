@@ -11,7 +11,7 @@
 
 typedef struct Link {
         int64_t case_number; /* 0: not about one case (a list of the person's cases) */
-        int32_t sequence;    /* of the case's last event when it was made: an owner who came later ends it;
+        int32_t sequence;    /* of the case's last event when it was made;
                               * without a case: the number of a list or a digest, the days of a report, or 0 */
         Text person;         /* id */
         WallTime until;      /* whole minutes; what is beyond them is cut off */
@@ -65,8 +65,8 @@ bool link_is_in_text(const Config *config, Text text, Arena *scratch);
 /* For a link of staff that was read: its person gets today's ID, which is empty if they are not in the roster. */
 void link_identify(Link *link, const Roster *roster);
 
-/* Where a person's reply to a message about that case goes: "loop+TOKEN@example.com". It does not end: a mail may lie for
- * weeks; but a hand-over ends it. Without a case, where the receipt of a digest goes. The token has 32 characters at most. */
+/* Where a person's reply to a message about that case goes: "loop+TOKEN@example.com". It does not expire: a mail may lie for
+ * weeks. Without a case, where the receipt of a digest goes. The token has 32 characters at most. */
 Text link_address(Text key, Text mailbox, const Link *link, Arena *arena);
 /* The same for a button in a chat, without a mailbox: "+TOKEN". */
 Text link_button(Text key, const Link *link, Arena *arena);

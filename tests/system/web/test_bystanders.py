@@ -16,7 +16,7 @@ ROUTES = ("me", "cases", "feedback", "team", "report", "improvements")
 
 
 def rights(company: Company, who: str) -> dict:
-    """For each page: whether it opens, and which customers and comments it shows. A case's link alone gives partial access."""
+    """For each page: whether it opens, and which customers and comments it shows. A case's link alone gives no access."""
     pages = {route: company.page(who, route) for route in ROUTES}
     cases = {number: Page(f"{company.url}/c/{case_token(company, who, number, sequence=company.ctl('case', number)['case']['sequence'])}") for number in (1, 2)}
     found = {name: (page.status, [word for word in SECRETS if word in page.body]) for name, page in (pages | cases).items()}
@@ -73,7 +73,7 @@ def test_a_right_changes_nothing_for_a_bystander(env: Env, name: str) -> None:
     company.ctl("contact", 1, "--by", "ana")
     grant, concerned = GRANTS[name]
     before = {person["id"]: rights(company, person["id"]) for person in STAFF}
-    assert {page: shown[1] for page, shown in before["finn"].items() if shown and shown[1]} == {1: ["Norma"], 2: ["Sully"]}
+    assert {page: shown[1] for page, shown in before["finn"].items() if shown and shown[1]} == {}
     grant(company)
     after = {who: rights(company, who) for who in before}
     changes = {who: {page: (before[who][page], shown) for page, shown in after[who].items() if shown != before[who][page]} for who in before}

@@ -236,7 +236,7 @@ def test_a_long_note_in_any_script_neither_undoes_half_of_it_nor_stops_it(env: E
     assert daemon.ctl("case", 1)["case"]["state"] == "contacted"
 
 
-def test_who_is_only_informed_reads_no_words_of_the_customer(env: Env) -> None:
+def test_an_assignee_reads_the_case_only_while_the_task_is_open(env: Env) -> None:
     daemon, receivers, _ = opened(env, ana={"delegate": "joe"})
     daemon.ctl("refer", 1, "--by", "ana", "--to", "ben", "--what", "a new card", "--due", "23:59")
     ben = Phone(link_to(receivers, "ben"))
@@ -244,7 +244,7 @@ def test_who_is_only_informed_reads_no_words_of_the_customer(env: Env) -> None:
     assert "Nobody called back" in ben.ask().text and "furious" in ben.ask().text
     daemon.ctl("kept", 1, "--by", "ben")
     after = ben.ask().text
-    assert "Maria Silva" in after and "Nobody called back" not in after and "furious" not in after
+    assert "Maria Silva" not in after and "Nobody called back" not in after and "furious" not in after
 
 
 
