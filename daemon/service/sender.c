@@ -13,6 +13,7 @@
 #include "direct_notice.h"
 #include "outbox/channel_problem.h"
 #include "outbox/commands.h"
+#include "query/work_list.h"
 #include "store/id.h"
 #include "values/contact_address.h"
 
@@ -122,7 +123,7 @@ static bool is_any(const void *userdata UNUSED, const Delivery *delivery UNUSED)
 static bool names_without_case(const void *userdata UNUSED, const Delivery *delivery)
 {
         return delivery->message == MESSAGE_LIST || message_has(delivery->message, KIND_OF_RESPONSE) ||
-               delivery->message == MESSAGE_DIGEST;
+               delivery_is_filled_by_reader(delivery);
 }
 
 /* ---- a test ----------------------------------------------------------------------------------------------------- */
@@ -302,7 +303,10 @@ static void digest_ask(Sender *s);
 static void digest_run(void *userdata, Session *session, WallTime now)
 {
         const Sender *s = userdata;
-        digest_fill(s->digests, session, now);
+        if (delivery_is_work_list(s->digests))
+                work_list_fill(s->digests, session, now);
+        else
+                digest_fill(s->digests, session, now);
 }
 
 static void digest_done(void *userdata)
@@ -337,7 +341,7 @@ static void digests_take(Sender *s, Batch *batch)
         Delivery **end = &s->digests;
         s->digest_is_stale |= batch->result.has_forgotten;
         for (Delivery **at = &batch->result.deliveries, *d; (d = *at);) {
-                if (d->message != MESSAGE_DIGEST) {
+                if (!delivery_is_filled_by_reader(d)) {
                         at = &d->next;
                         continue;
                 }

@@ -165,7 +165,7 @@ int engine_reload(Engine *engine, const Config *config, WallTime now, Arena *are
         const unsigned stale = !before || roster_renumbers(&config->roster, &before->roster) ? STALE_PERSON_IDS : 0;
         session_configure(engine->session, config);
         channels_aim(tx.channels, config);
-        (void)modules_invalidate(engine->session, STALE_RELOAD | stale); /* the next transaction loads what fails here */
+        (void)modules_invalidate(engine->session, STALE_RELOAD | STALE_ADDRESSES | stale); /* the next transaction loads what fails here */
         const Config *files = config_sync_own(engine->sync) ?: config;
         if (!files->rescued.data) /* a failure only costs one more confirmation at the next start */
                 (void)!in_force_write(tx.store, config);
@@ -246,8 +246,8 @@ static int transaction_begin(Engine *engine, Txn *tx)
         }
         if (r >= 0)
                 r = config_sync_check(engine->sync, tx);
-        if (r >= 0 && config_sync_will_enact(engine->sync) && (r = renumbering_apply(tx, tx->config)) > 0)
-                r = modules_invalidate(engine->session, STALE_PERSON_IDS);
+        if (r >= 0 && config_sync_will_enact(engine->sync) && (r = renumbering_apply(tx, tx->config)) >= 0)
+                r = modules_invalidate(engine->session, r > 0 ? STALE_PERSON_IDS : STALE_ADDRESSES);
         return r < 0 ? r : clock_guard_save(engine->clock, tx);
 }
 

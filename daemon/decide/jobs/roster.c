@@ -6,6 +6,7 @@
 #include "cases/events.h"
 #include "cases/owners.h"
 #include "outbox/reviewer.h"
+#include "jobs/address_changes.h"
 #include "jobs/jobs.h"
 #include "message/wording.h"
 #include "store/case_scan.h"
@@ -128,7 +129,8 @@ static int round_begin(Txn *tx, RosterJob *job)
                 return r;
         calendars_compare(tx, job, kept);
         job->began_at = tx->now;
-        return session_reload(tx->session, STALE_ABSENCES);
+        r = session_reload(tx->session, STALE_ABSENCES);
+        return r < 0 ? r : address_changes_follow(tx);
 }
 
 /* Cases of leavers whose customer was reached. 1: there may be more. */

@@ -1,4 +1,5 @@
 /* content.c - collects what a notification is about, so that the event loop can word it without the database. */
+#include "access/link_address.h"
 #include "case/delivery_key.h"
 #include "deliver/link.h"
 #include "outbox/outbox.h"
@@ -104,6 +105,26 @@ static CaseId delivery_stable_id(const Delivery *row, const About *about)
                               row->recipient, row->channel);
 }
 
+static void about_add_address_change(const Txn *tx, const Delivery *row, About *about)
+{
+        const AddressChange *change = about->customer ? NULL : address_change_of(tx->session, about->reader);
+        if (!change)
+                return;
+        const bool edits_earlier_message = row->changes.data && wall_before(row->due_at, change->changed_at);
+        about->links_from = change->links_from;
+        about->is_former_address = edits_earlier_message || address_is_former(tx->session, about->reader);
+}
+
+/* Returns a time that is on the right side of the reader's change of address, even if the clock was set back. */
+static WallTime button_issue_time(const Txn *tx, const About *about)
+{
+        const AddressChange *change = address_change_of(tx->session, about->reader);
+        if (!change)
+                return tx->now;
+        return about->is_former_address ? wall_sub(change->changed_at, SPAN_SECOND)
+                                        : wall_later(tx->now, change->changed_at);
+}
+
 /* Returns the signed reply address or button token, which identifies the case and the person who replies; absent if
  * the message takes no reply. */
 static Text reply_address_or_button_token(const Txn *tx, const Delivery *row, const About *about, Arena *memory)
@@ -116,9 +137,11 @@ static Text reply_address_or_button_token(const Txn *tx, const Delivery *row, co
                 return TEXT_NONE;
         const Link link = { .case_number = about->c->number,
                             .sequence = row->sequence,
-                            .key = person_key(about->reader),
+                            .key = has_buttons || about->customer
+                                           ? person_key(about->reader)
+                                           : reply_address_signer(tx->session, about->reader, memory),
                             .id = about->c->id,
-                            .issued_at = has_buttons ? tx->now : WALL_NONE };
+                            .issued_at = has_buttons ? button_issue_time(tx, about) : WALL_NONE };
         if (!has_buttons)
                 return link_address(session_reply_key(tx->session), tx->config->inbox.address, &link, memory);
         Text token = link_button(session_reply_key(tx->session), &link, memory);
@@ -233,11 +256,12 @@ Delivery *outbox_prepare(const Txn *tx, const Subject *s, const Case *c, const D
                 .response = s->response,
                 .linked = s->linked,
                 .list = s->list,
-                .digest = row->message == MESSAGE_DIGEST ? arena_new_of(memory, AboutDigest) : NULL,
+                .digest = delivery_is_filled_by_reader(row) ? arena_new_of(memory, AboutDigest) : NULL,
                 .count = message_item_count(s, row),
                 .delay = wall_since(tx->now, s->list ? s->list->counts.since : row->due_at),
         };
-        if (about->digest && about->reader && tx->config->digest.asks_receipts)
+        about_add_address_change(tx, row, about);
+        if (row->message == MESSAGE_DIGEST && about->reader && tx->config->digest.asks_receipts)
                 about->reply_to =
                         link_address(session_reply_key(tx->session), tx->config->inbox.address,
                                      &(Link){ 0, delivery_digest_number(row), .key = person_key(about->reader),

@@ -1,4 +1,5 @@
 /* overtaken.c - what a chat can change does not stay as it was sent: a call that somebody has made is no longer asked for. */
+#include "access/link_address.h"
 #include "case/delivery_key.h"
 #include "outbox/outbox.h"
 #include "store/cases.h"
@@ -56,6 +57,16 @@ static bool has_incidents(const Txn *tx, const Delivery *row)
         return channel && channel->driver->has_incidents;
 }
 
+/* A chat may find its reader by their email address. An edit would then give the former address new buttons. */
+static bool went_to_former_address(const Txn *tx, const Delivery *sent)
+{
+        const Channel *channel = config_channel(tx->config, sent->channel);
+        if (!channel || channel->is_team || channel->driver->has_incidents)
+                return false;
+        const WallTime sent_at = wall_is_set(sent->first_tried_at) ? sent->first_tried_at : sent->due_at;
+        return address_has_changed_since(tx->session, txn_recipient(tx, sent), sent_at);
+}
+
 static int change_add(Txn *tx, const Case *c, const Delivery *old, int32_t place)
 {
         Delivery row = {
@@ -74,6 +85,8 @@ static int change_add(Txn *tx, const Case *c, const Delivery *old, int32_t place
                 .changes = old->changes.data ? old->changes : old->receipt,
         };
         if (row.message == MESSAGE_REMINDER && has_incidents(tx, old)) /* it would page again */
+                return 0;
+        if (went_to_former_address(tx, old))
                 return 0;
         int r = note_now(tx, c, row.message, &row.note);
         if (r < 0)
@@ -108,7 +121,7 @@ int outbox_find_thread(Txn *tx, const Delivery *row, Text *ret)
         int count = store_deliveries(tx->store, &filter, tx->arena, &rows);
         for (int i = 0; i < count; i++)
                 if (rows[i].receipt.data && text_equal(rows[i].recipient, row->recipient) &&
-                    text_equal(rows[i].channel, row->channel))
+                    text_equal(rows[i].channel, row->channel) && !went_to_former_address(tx, &rows[i]))
                         *ret = rows[i].receipt;
         return MIN_OF(count, 0);
 }

@@ -2,6 +2,7 @@
  * asked for. Each has a transaction of its own. */
 #include <errno.h>
 
+#include "access/link_address.h"
 #include "case/delivery_key.h"
 #include "cluster/cluster.h"
 #include "outbox/commands.h"
@@ -79,7 +80,12 @@ int outbox_send_link(Session *session, Text person, Text expired, WallTime now)
         };
         Txn tx = txn_new(session, session_scratch(session), now);
         int r = cluster_begin(&tx);
-        if (r >= 0)
-                r = outbox_enqueue_plain(&tx, &row);
+        if (r < 0)
+                return cluster_end(&tx, r);
+
+        /* A link that has just gone to their former address must not use up the period. */
+        const AddressChange *change = address_change_of(session, txn_recipient(&tx, &row));
+        row.epoch = change ? (int32_t)(change->links_from.us / SPAN_MINUTE.us) : 0;
+        r = outbox_enqueue_plain(&tx, &row);
         return cluster_end(&tx, r);
 }

@@ -24,13 +24,15 @@ struct Session {
         bool is_new;
 
         unsigned stale;
-        Arena *policy_memory, *silence_memory, *absence_memory, *disabled_memory;
+        Arena *policy_memory, *silence_memory, *absence_memory, *disabled_memory, *change_memory;
         OldPolicy *old_policies;
         SilenceList silences;
         AbsenceList absences;    /* from the configuration and the database */
         int64_t absence_version; /* -1: not loaded */
         LostAddress *disabled;
         size_t disabled_count, disabled_capacity;
+        AddressChanges changes;
+        Text changes_text; /* from which they were parsed */
         ForgettingRow erasures;
 };
 
@@ -72,7 +74,8 @@ Session *session_free(Session *session)
         (void)config_unref(session->config);
         (void)channels_unref(session->channels);
         Arena *const arenas[] = { session->scratch,        session->policy_memory,   session->silence_memory,
-                                  session->absence_memory, session->disabled_memory, session->memory };
+                                  session->absence_memory, session->disabled_memory, session->change_memory,
+                                  session->memory };
         for (size_t i = 0; i < COUNT_OF(arenas); i++)
                 (void)arena_free(arenas[i]);
         return NULL;
@@ -200,10 +203,26 @@ static int disabled_load(Session *session)
         return MIN_OF(count, 0);
 }
 
+static int address_changes_load(Session *session)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(256);
+        Text text;
+        const int r = store_address_changes_text(session->store, arena, &text);
+        if (r < 0 || text_equal(text, session->changes_text))
+                return r;
+        session->changes_text = text;
+        session->changes = address_changes_parse(text, arena);
+        (void)arena_free(session->change_memory);
+        session->change_memory = steal(arena);
+        return 0;
+}
+
 int session_reload(Session *session, unsigned stale)
 {
         stale |= session->stale;
         int r = stale & STALE_ADDRESSES ? disabled_load(session) : 0;
+        if (r >= 0 && (stale & STALE_ADDRESSES))
+                r = address_changes_load(session);
         if (r >= 0 && (stale & STALE_ABSENCES))
                 r = absences_load(session);
         if (r >= 0 && (stale & (STALE_SILENCES | STALE_CUSTOMER)))
@@ -329,6 +348,11 @@ SilenceList session_silences(const Session *session)
 AbsenceList session_absences(const Session *session)
 {
         return session->absences;
+}
+
+AddressChanges session_address_changes(const Session *session)
+{
+        return session->changes;
 }
 
 ForgettingRow session_erasures(const Session *session)

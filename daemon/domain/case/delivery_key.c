@@ -35,6 +35,11 @@ DeliveryKey delivery_key_of_sync(void)
         return (DeliveryKey){ RUNG_OF_SYNC, 0 };
 }
 
+DeliveryKey delivery_key_of_work_list(WallTime changed_at)
+{
+        return (DeliveryKey){ RUNG_OF_WORK_LISTS, (int32_t)(changed_at.us / SPAN_MINUTE.us) };
+}
+
 DeliveryKey delivery_key_of_leaver(int64_t last_day)
 {
         return (DeliveryKey){ -MESSAGE_HANDED_ON, (int32_t)last_day };

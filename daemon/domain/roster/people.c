@@ -181,12 +181,16 @@ bool roster_is_ambiguous(const Roster *roster, Text written)
                 name_index_has(roster->names->aliases, alias_of(scratch, written)));
 }
 
+bool email_addresses_match(Text a, Text b)
+{
+        return a.len == b.len && (a.len == 0 || strncasecmp(a.data, b.data, a.len) == 0);
+}
+
 const Person *roster_person_by_email(const Roster *roster, Text address, WallTime now)
 {
         for (size_t i = 0; i < roster->person_count && address.len > 0; i++) {
                 const Person *p = &roster->persons[i];
-                if (p->email.len == address.len && strncasecmp(p->email.data, address.data, address.len) == 0 &&
-                    roster_person(roster, p->id, now) == p)
+                if (email_addresses_match(p->email, address) && roster_person(roster, p->id, now) == p)
                         return p;
         }
         return NULL;

@@ -45,7 +45,7 @@ static int digest_make(Digesting *g, Rating tapped, JsonWriter *w)
 void digest_fill(const Delivery *d, Session *session, WallTime now)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(16384);
-        Digesting g = { session, arena, now, .links_until = wall_add(now, LINK_LASTS) };
+        Digesting g = { session, arena, now, .links_until = wall_add(delivery_link_issue_time(d, now), LINK_LASTS) };
         Buffer data = buffer_in(arena), text = buffer_in(arena), html = buffer_in(arena);
         JsonWriter w = json_writer(&data);
         const JsonValue *root;

@@ -3,6 +3,7 @@
 #include <errno.h>
 
 #include "access/link.h"
+#include "access/link_address.h"
 #include "base/clock.h"
 #include "case/deadline.h"
 #include "case/delivery_key.h"
@@ -31,9 +32,10 @@ static void request_start(MessageReply *r, void (*answered)(Request *q))
 const char *message_reply_outdated(const MessageReply *r)
 {
         const Language *language = language_find(r->person->language);
-        return arena_textf(r->arena, "%s\n%s", phrase(language, PHRASE("Nothing was recorded")),
-                           phrase(language, PHRASE("That message was sent before the database was restored. Please use a newer one.")))
-                .data;
+        const char *reason = r->has_address_changed
+                                     ? PHRASE("That message was sent before your email address changed. Please use a newer one.")
+                                     : PHRASE("That message was sent before the database was restored. Please use a newer one.");
+        return arena_textf(r->arena, "%s\n%s", phrase(language, PHRASE("Nothing was recorded")), phrase(language, reason)).data;
 }
 
 /* A button that is older than its case and has a wrong signature was signed by a database that has been lost. */
@@ -44,7 +46,7 @@ static int signature_refuse(Store *store, const Link *link)
         return r < 0 ? r : wall_is_set(link->issued_at) && wall_before(link->issued_at, opened_at) ? -ESTALE : -ENOENT;
 }
 
-static int link_find(const MessageReply *r, Session *session, Link *ret)
+static int link_find(MessageReply *r, Session *session, Link *ret)
 {
         Store *store = session_store(session);
         Link *links;
@@ -53,9 +55,14 @@ static int link_find(const MessageReply *r, Session *session, Link *ret)
         for (int i = 0; i < count; i++) {
                 *ret = links[i];
                 ret->person = r->person->id;
-                ret->key = person_key(r->person);
-                if (link_address_is_signed(session_reply_key(session), r->address, ret, r->arena))
-                        return text_integer(r->event, &event) ? link_check_event(store, ret, event) : 0;
+                const bool is_button = wall_is_set(ret->issued_at);
+                ret->key = is_button ? person_key(r->person) : reply_address_signer(session, r->person, r->arena);
+                if (!link_address_is_signed(session_reply_key(session), r->address, ret, r->arena))
+                        continue;
+                r->has_address_changed = is_button && address_has_changed_since(session, r->person, ret->issued_at);
+                if (r->has_address_changed)
+                        return -ESTALE;
+                return text_integer(r->event, &event) ? link_check_event(store, ret, event) : 0;
         }
         return count < 0 ? count : count == 0 ? -ENOENT : signature_refuse(store, links);
 }

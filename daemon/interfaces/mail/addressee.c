@@ -2,6 +2,7 @@
 
 #include <errno.h>
 
+#include "access/link_address.h"
 #include "outbox/customer.h"
 #include "query/links.h"
 
@@ -30,14 +31,20 @@ typedef struct ReplyTag {
         int count;
 } ReplyTag;
 
-static Addressee signature_match_person(const Person *person, const ReplyTag *tags, size_t count, Text key)
+static Addressee signature_match_person(const Session *session, const Person *person, const ReplyTag *tags,
+                                        size_t count)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(1024);
         for (const ReplyTag *tag = tags; person && tag < tags + count; tag++)
                 for (Link *link = tag->links; link < tag->links + tag->count; link++) {
-                        link->key = person_key(person);
-                        if (link_address_is_signed(key, tag->address, link, scratch))
+                        link->key = reply_address_signer(session, person, scratch);
+                        if (link_address_is_signed(session_reply_key(session), tag->address, link, scratch))
                                 return (Addressee){ person, link->case_number, link->sequence, tag->address };
+                        link->key = person_key(person);
+                        if (address_change_of(session, person) &&
+                            link_address_is_signed(session_reply_key(session), tag->address, link, scratch))
+                                return (Addressee){ person, link->case_number, link->sequence, tag->address,
+                                                    .has_ended = true };
                 }
         return (Addressee){ 0 };
 }
@@ -60,16 +67,15 @@ int addressee_find(Session *session, const MailMessage *mail, const Roster *rost
                 if (tag.count > 0)
                         tags[count++] = tag;
         }
-        const Text key = session_reply_key(session);
         static const Person CUSTOMER = { .id = { CUSTOMER_SIGNER, sizeof(CUSTOMER_SIGNER) - 1 } };
-        *ret = signature_match_person(likely, tags, count, key);
+        *ret = signature_match_person(session, likely, tags, count);
         if (!ret->person) {
-                *ret = signature_match_person(&CUSTOMER, tags, count, key);
+                *ret = signature_match_person(session, &CUSTOMER, tags, count);
                 ret->is_customer = ret->person != NULL;
         }
         for (size_t i = 0; !ret->person && count > 0 && i < roster->person_count; i++)
-                *ret = signature_match_person(roster_person(roster, roster->persons[i].id, now), tags,
-                                              MIN_OF(count, (size_t)SEARCHED_MAX), key);
+                *ret = signature_match_person(session, roster_person(roster, roster->persons[i].id, now), tags,
+                                              MIN_OF(count, (size_t)SEARCHED_MAX));
         if (!ret->person && !likely && !mail->is_report && mail->from.data) {
                 const Txn tx = txn_new(session, arena, now);
                 const int r = customer_last_messaged_case_or_zero(&tx, mail->from, &ret->case_number);
@@ -87,5 +93,6 @@ int addressee_find(Session *session, const MailMessage *mail, const Roster *rost
                         *ret = (Addressee){ roster_person(roster, list.recipient, now), .list = list.row };
         }
         ret->is_outdated = has_tag && !ret->person;
+        ret->has_sender_changed_address = address_change_of(session, likely) != NULL;
         return 0;
 }

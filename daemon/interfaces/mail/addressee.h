@@ -19,6 +19,8 @@ typedef struct Addressee {
         int64_t list; /* The delivery row of a grouped notification that bounced; set instead of case_number. */
         bool is_customer; /* The mail is from the case's customer, and `person` is a placeholder without an address. */
         bool is_outdated; /* The mail has a reply tag, but no case and person in this database match it. */
+        bool has_ended; /* The reply address is from before the first change of the person's email address. */
+        bool has_sender_changed_address; /* This explains is_outdated for one from between two changes. */
 } Addressee;
 
 /* Identifies the mail's person and case. The signature is checked against `likely` first, which may be NULL. */

@@ -311,6 +311,7 @@ static void on_addressee(Request *q)
                 ignored_log(d, "its reply address is invalid or predates a restore");
                 d->fate = MAIL_TAKEN_IN_PART;
                 d->reply.person = d->sender;
+                d->reply.has_address_changed = to->has_sender_changed_address;
                 d->reply.said = message_reply_outdated(&d->reply);
                 letter_work(d, answer_run);
         } else if (to->is_outdated && !d->mail.is_report && d->config->customers.channel) {
@@ -332,6 +333,9 @@ static void on_addressee(Request *q)
         } else if (!has_address(to->person, d->mail.from)) {
                 ignored_log(d, "the notification was sent to a different address");
                 letter_refuse(d, PHRASE("a reply from %address% was not recorded; please reply to this message from the address it was sent to"));
+        } else if (to->has_ended) {
+                ignored_log(d, "the notification was sent before their email address changed");
+                letter_refuse(d, PHRASE("your reply was not recorded because your email address has changed; please reply to this message"));
         } else {
                 message_reply_find(&d->reply);
         }

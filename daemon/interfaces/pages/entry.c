@@ -2,6 +2,7 @@
 #include <errno.h>
 
 #include "access/link.h"
+#include "access/link_address.h"
 #include "base/clock.h"
 #include "outbox/commands.h"
 #include "query/case_list.h"
@@ -92,6 +93,12 @@ static void visit_context_load(Request *q, Session *session, WallTime now)
         Visit *v = q->userdata;
         Discontinuity restore;
         int64_t seen;
+        const bool is_personal_link = !v->link.is_stable && !v->link.team.data;
+        const Person *holder = roster_person(&v->config->roster, v->link.person, now);
+        v->has_link_ended = is_personal_link && link_has_ended_with_address(session, holder, &v->link);
+        if (v->has_link_ended)
+                return;
+
         const Principal reader = principal_at_work(session, v->link.person, now);
         for (; v->teams.count < reader.teams.count; v->teams.count++)
                 v->teams.ids[v->teams.count] = arena_text(q->arena, reader.teams.ids[v->teams.count]);
@@ -110,10 +117,14 @@ static void visit_context_load(Request *q, Session *session, WallTime now)
         q->error = request_error_from_errno(r);
 }
 
+static void expired_link_serve(Visit *v);
+
 static void visit_dispatch(Request *q)
 {
         Visit *v = q->userdata;
-        if (q->error == ERROR_REFUSED)
+        if (v->has_link_ended)
+                expired_link_serve(v);
+        else if (q->error == ERROR_REFUSED)
                 visit_notice(v, 410, "is_outdated");
         else if (q->error == ERROR_NOT_FOUND)
                 visit_notice(v, 404, "is_wrong");
@@ -174,6 +185,18 @@ static void reauthentication_page_respond(Visit *v, unsigned status, const char 
         visit_notice_with_data(v, status, what, buffer_text(&b));
 }
 
+/* Offers a new link in place of one that has expired, or has ended with its holder's former address. */
+static void expired_link_serve(Visit *v)
+{
+        v->is_signed_in = v->is_verified = false;
+        if (text_is(web_field(v->request, "result"), "new-link"))
+                new_link_send(v);
+        else if (visit_parameter(v, "sent").data)
+                visit_notice(v, 200, "is_sent");
+        else
+                reauthentication_page_respond(v, 410, "is_expired");
+}
+
 /* Handles a link that only selects the page, because the login decides who the user is. Sends a signed-in user to
  * the page's URL without a token, and anybody else to the login. */
 static void tokenless_url_or_login_redirect(Visit *v)
@@ -220,12 +243,8 @@ static void personal_link_serve(Visit *v, const Person *holder, LinkState state)
 {
         visit_language_set(v, holder);
         v->is_signed_in = holder && state == LINK_GOOD && (v->link.case_number > 0) == v->kind->is_of_case;
-        if (state == LINK_EXPIRED && text_is(web_field(v->request, "result"), "new-link"))
-                new_link_send(v);
-        else if (state == LINK_EXPIRED && visit_parameter(v, "sent").data)
-                visit_notice(v, 200, "is_sent");
-        else if (state == LINK_EXPIRED)
-                reauthentication_page_respond(v, 410, "is_expired");
+        if (state == LINK_EXPIRED)
+                expired_link_serve(v);
         else if (!v->is_signed_in)
                 visit_notice(v, 404, "is_wrong");
         else

@@ -81,6 +81,18 @@ Text login_header_email(const Visit *v)
         return header.data ? text_trim(web_header(v->request, header.data)) : TEXT_NONE;
 }
 
+/* Returns the digest of the person's address that their cookie carries, so that the login ends with that address. */
+static CaseId login_id(const Person *person, Arena *arena)
+{
+        return id_of_case(WALL_NONE, TEXT("login"), arena_lower(arena, person->email));
+}
+
+static bool cookie_is_of_former_address(const Link *cookie, const Person *person, Arena *arena)
+{
+        return person && id_is_set(cookie->id) &&
+               memcmp(cookie->id.bytes, login_id(person, arena).bytes, sizeof(cookie->id.bytes)) != 0;
+}
+
 Login login_read(const Visit *v, const Person *holder)
 {
         const Roster *roster = &v->config->roster;
@@ -95,8 +107,9 @@ Login login_read(const Visit *v, const Person *holder)
         const bool header_agrees_with_cookie = address.len == 0 || named == known;
         const bool cookie_names_other = state != LINK_BAD && known != holder;
         const bool header_names_other = address.len > 0 && named != holder;
+        const bool is_valid = state == LINK_GOOD && !cookie_is_of_former_address(&cookie, known, v->request->arena);
         return (Login){
-                .person = state == LINK_GOOD && header_agrees_with_cookie ? known : NULL,
+                .person = is_valid && header_agrees_with_cookie ? known : NULL,
                 .is_other = cookie_names_other || header_names_other,
         };
 }
@@ -154,7 +167,9 @@ void login_set_cookie_and_redirect(Visit *v, const Person *person)
         const Text kept = cookie_get(v, RETURN_COOKIE);
         Text to = login_return_url(v).data ? login_return_url(v) : return_url_validate(web_decode(arena, kept));
         to = to.data ? to : TEXT("me/");
-        cookie_set(v, LOGIN_COOKIE, link_token(keys.key.value, &link, arena), LOGIN_COOKIE_SECONDS);
+        Link cookie = link;
+        cookie.id = login_id(person, arena);
+        cookie_set(v, LOGIN_COOKIE, link_token(keys.key.value, &cookie, arena), LOGIN_COOKIE_SECONDS);
         if (kept.data)
                 cookie_set(v, RETURN_COOKIE, TEXT(""), 0);
         /* If the client has sent no cookie yet, redirect through a signed link, so that the client still gets a page

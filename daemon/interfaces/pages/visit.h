@@ -36,6 +36,7 @@ struct Visit {
         Config *config;
         Link link;
         bool is_signed_in;    /* The personal link or the login is valid. */
+        bool has_link_ended;  /* The personal link was issued before its holder's email address changed. */
         bool is_verified; /* The login or a link of any kind is valid, so posted text may be shown again. */
         /* The time of the last database restore. Forms send it back, so that those opened before a restore are
          * detected. */

@@ -254,7 +254,8 @@ static void message_open(JsonWriter *w, const Delivery *d, WallTime now, Arena *
                 json_field_text(w, "text", d->note);
         if (d->message == MESSAGE_REVIEW)
                 json_field_integer(w, "review", delivery_review_number(d));
-        if (d->message == MESSAGE_LINK || d->message == MESSAGE_IMPROVEMENT || d->message == MESSAGE_REVIEW)
+        if (d->message == MESSAGE_LINK || d->message == MESSAGE_IMPROVEMENT || d->message == MESSAGE_REVIEW ||
+            delivery_is_work_list(d))
                 json_field_text(w, "url", delivery_link(d, arena));
         if (about->count > 1 || about->list)
                 json_field_integer(w, "count", about->count);

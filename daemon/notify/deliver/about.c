@@ -479,6 +479,8 @@ Wording delivery_wording(const Delivery *d, WallTime now, Arena *arena)
         }
         if (wording.link.data && delivery_links_to_team(d))
                 wording.label = text_from(phrase(facts.language, PHRASE("View your team")));
+        if (wording.link.data && delivery_is_work_list(d))
+                wording.label = text_from(phrase(facts.language, PHRASE("My work")));
         if (d->about->channel->is_team && d->about->reader)
                 wording.title = team_title(d, wording.title, arena);
         if (shows_reply_address(d, &wording))

@@ -42,6 +42,13 @@ static CaseId delivery_link_id(const Delivery *d)
         return (CaseId){ { 0 } };
 }
 
+WallTime delivery_link_issue_time(const Delivery *d, WallTime at)
+{
+        if (d->about->is_former_address)
+                return wall_earlier(at, wall_sub(d->about->links_from, SPAN_MINUTE));
+        return wall_later(at, d->about->links_from);
+}
+
 Text delivery_link(const Delivery *d, Arena *arena)
 {
         const About *about = d->about;
@@ -52,7 +59,7 @@ Text delivery_link(const Delivery *d, Arena *arena)
         if (d->message == MESSAGE_TEST && about->config && about->config->web.url.data && !about->channel->is_shared)
                 /* A test message carries a link too, to reveal whether the service refuses links to this host. */
                 return arena_join(arena, about->config->web.url, TEXT("/"));
-        const bool has_own_page = is_review || is_improvement || d->message == MESSAGE_LINK;
+        const bool has_own_page = is_review || is_improvement || d->message == MESSAGE_LINK || delivery_is_work_list(d);
         const bool has_target = about->c || about->list || has_own_page;
         if (!has_target || !about->reader || about->channel->is_shared || !about->config)
                 return TEXT_NONE;
@@ -63,7 +70,7 @@ Text delivery_link(const Delivery *d, Arena *arena)
                 .case_number = about->c ? about->c->number : 0,
                 .sequence = delivery_link_sequence(d),
                 .key = person_key(about->reader),
-                .until = wall_add(d->due_at, LINK_LASTS),
+                .until = wall_add(delivery_link_issue_time(d, d->due_at), LINK_LASTS),
                 .id = delivery_link_id(d),
                 .team = is_team ? about->channel->name : TEXT_NONE,
                 .is_summary = is_team && !delivery_requests_action(d),

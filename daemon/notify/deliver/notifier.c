@@ -101,7 +101,7 @@ bool notifier_send(Notifier *n, Delivery *d, WallTime now)
                 return false;
         }
         if (d->about->digest && !d->about->digest->head.data) {
-                d->fate = (Fate){ .kind = FATE_TEMPORARY, .detail = "could not read the statistics for the digest" };
+                d->fate = (Fate){ .kind = FATE_TEMPORARY, .detail = "could not read the message's content from the database" };
                 return false;
         }
         n->in_flight++;

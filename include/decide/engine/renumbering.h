@@ -13,6 +13,6 @@
 /* Loads the stored Config.known_people. *ret is absent if nothing is stored yet. */
 int renumbering_record(Store *store, Arena *arena, Text *ret) MUST_CHECK;
 
-/* Replaces the changed IDs, and stores the new list of people. Call it inside a transaction. Returns how many people
- * were renamed. */
+/* Replaces the changed IDs, records the changed email addresses, and stores the new list of people. Call it inside a
+ * transaction, and reload STALE_ADDRESSES afterwards. Returns how many people were renamed. */
 int renumbering_apply(Txn *tx, const Config *config) MUST_CHECK;

@@ -7,6 +7,7 @@
 
 #include "case/silence.h"
 #include "deliver/channels.h"
+#include "store/people.h"
 #include "store/retention.h"
 
 typedef struct Session Session;
@@ -17,7 +18,7 @@ typedef enum Stale {
         STALE_WORK = 1 << 1,  /* an instance has given up its unfinished work */
         STALE_LANES = 1 << 2, /* the notifications that are queued on the event loop */
         STALE_FAILURES = 1 << 3, /* the recorded failures of channels and recipients */
-        STALE_ADDRESSES = 1 << 4,
+        STALE_ADDRESSES = 1 << 4, /* disabled addresses, and changes of email addresses */
         STALE_ABSENCES = 1 << 5,
         STALE_SILENCES = 1 << 6,
         STALE_FORGETTING = 1 << 7, /* retention has advanced */
@@ -75,6 +76,7 @@ bool session_is_new(const Session *session);       /* true if this session creat
 /* These functions use the session's caches. A result is valid until the next reload. */
 SilenceList session_silences(const Session *session);
 AbsenceList session_absences(const Session *session);
+AddressChanges session_address_changes(const Session *session);
 ForgettingRow session_erasures(const Session *session);
 bool session_address_is_disabled(const Session *session, Text channel, Text recipient);
 void session_address_disable(Session *session, Text channel, Text recipient); /* Updates only the cache; store the change first. */

@@ -11,6 +11,7 @@
  *     a sign-in link                    RUNG_OF_LINKS                      the period in which it was requested
  *     a digest                          RUNG_OF_DIGESTS                    the digest's number
  *     a case's state, for a CRM         RUNG_OF_SYNC                       a counter of changes
+ *     a list of a person's open work    RUNG_OF_WORK_LISTS                 the minute of their change of address
  *     a notice to a leaver              minus MESSAGE_HANDED_ON            their last day
  *     a computed line of a summary      RUNG_OF_SUMMARIES minus the day    the follow-up's number, or 0
  *     for the customer                  RUNG_OF_CUSTOMERS minus the kind   the appointment's or the event's number
@@ -25,6 +26,7 @@ enum {
         RUNG_OF_LINKS = -2,
         RUNG_OF_DIGESTS = -3,
         RUNG_OF_SYNC = -4, /* CRM updates use epoch 0, which no other message about a case has. */
+        RUNG_OF_WORK_LISTS = -5,
         RUNG_OF_SUMMARIES = -(1 << 27),
         RUNG_OF_CUSTOMERS = -(1 << 28),
         RUNG_OF_COVER = -(1 << 29),
@@ -54,6 +56,7 @@ DeliveryKey delivery_key_of_sign_in_link(WallTime now, Span period);
 
 DeliveryKey delivery_key_of_digest(int64_t digest);
 DeliveryKey delivery_key_of_sync(void);
+DeliveryKey delivery_key_of_work_list(WallTime changed_at);
 DeliveryKey delivery_key_of_leaver(int64_t last_day);
 
 /* follow_up is NULL if the line is about the case itself. */
@@ -122,6 +125,18 @@ static inline int32_t delivery_causing_event(const Delivery *d, const Case *c)
 static inline bool delivery_is_computed_line(const Delivery *d)
 {
         return d->rung <= RUNG_OF_SUMMARIES && d->rung > RUNG_OF_CUSTOMERS;
+}
+
+/* Returns whether the delivery lists a person's open work, after their email address has changed. */
+static inline bool delivery_is_work_list(const Delivery *d)
+{
+        return d->case_number == 0 && d->rung == RUNG_OF_WORK_LISTS;
+}
+
+/* Returns whether a reader connection writes the message's content after it was handed out: see AboutDigest. */
+static inline bool delivery_is_filled_by_reader(const Delivery *d)
+{
+        return d->message == MESSAGE_DIGEST || delivery_is_work_list(d);
 }
 
 static inline bool delivery_is_receipt(const Delivery *d)

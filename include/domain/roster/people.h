@@ -119,6 +119,7 @@ const Person *roster_joiner(const Roster *roster, Text id, WallTime at); /* thei
 Text roster_start_text(const Roster *roster, Text id, WallTime at, Arena *arena);
 /* For a misspelt ID. There is none for an employee number, because the nearest one belongs to a stranger. */
 Suggestion roster_suggestion(const Roster *roster, Text id, WallTime at);
+bool email_addresses_match(Text a, Text b); /* Ignores case. An absent address matches an empty one. */
 const Person *roster_person_by_email(const Roster *roster, Text address, WallTime now); /* NULL: nobody's */
 Text roster_key(const Roster *roster, Text id);       /* person_key(); the id itself if it is no person's */
 Text roster_id_of_key(const Roster *roster, Text key); /* TEXT_NONE: that person is not in the roster */

@@ -53,6 +53,7 @@ struct MessageReply {
         const char *refusal;
         bool is_theirs;
         Leaders teams; /* as in the person's Principal */
+        bool has_address_changed; /* since the message was sent, which has ended its buttons and reply address */
         bool is_former_owner; /* or a former substitute or assignee, and the case is not theirs in any other role */
         bool is_report;       /* the reply was taken as a former owner's report of a call */
         Request q;

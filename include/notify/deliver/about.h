@@ -15,7 +15,7 @@ typedef struct AboutList {
         SummaryCounts summary; /* of a daily summary */
 } AboutList;
 
-/* Written by digest_fill(), after the turn has handed the message out and before it is sent. */
+/* Written by digest_fill() or work_list_fill(), after the turn has handed the message out and before it is sent. */
 typedef struct AboutDigest {
         Text head;       /* a title, a line feed, and words; absent: it could not be made */
         Text text, html; /* what follows, with its links; the latter as rows of a table */
@@ -61,6 +61,8 @@ struct About {
         Text reply_to;    /* where the reader's answer goes: an address, or what stands behind a chat's button; absent: nobody
                            * reads it. Of a digest, where its read receipt goes */
         Text thread;      /* the receipt of the message that it should stand below, where there are threads */
+        WallTime links_from;    /* the reader's AddressChange.links_from; unset: their address has never changed */
+        bool is_former_address; /* it goes where the reader's messages went before that, so its links must not open */
         int32_t undoes;   /* the event that its reader has told last, and can take back; 0: none */
 };
 
@@ -74,6 +76,10 @@ Wording delivery_wording(const Delivery *d, WallTime now, Arena *arena);
 TextList delivery_words(const Delivery *d, Arena *arena); /* rules_words() of its response */
 /* What its template may name: see wording_values(). */
 void delivery_values(const Delivery *d, WallTime now, Arena *arena, Text *ret_values);
+
+/* Returns the time from which the message's links count: `at`, unless that is on the wrong side of a change of the
+ * reader's address. */
+WallTime delivery_link_issue_time(const Delivery *d, WallTime at);
 
 /* It goes to every member of the owning group; a team channel gets it once. */
 bool delivery_is_to_group(const Delivery *d);

@@ -1,4 +1,4 @@
-/* people.h - absences and the workload of case owners.
+/* people.h - absences, the workload of case owners, and changes of email addresses.
  * Errors and conventions: store/connection.h. */
 #pragma once
 
@@ -15,3 +15,30 @@ int store_absences_version(Store *store, int64_t *ret) MUST_CHECK; /* The versio
 int store_owner_after(Store *store, Text owner, Arena *arena, Text *ret) MUST_CHECK;
 /* Counts the owner's live cases that wait for a call, up to `max`. */
 int store_owner_load(Store *store, Text owner, int64_t max, int64_t *ret) MUST_CHECK;
+
+/* The latest change of a person's email address. A person whose address has never changed has none. */
+typedef struct AddressChange {
+        Text key;     /* The result of person_key(), which outlasts a change of the person's ID. */
+        Text address; /* The new address; it may be empty. */
+        WallTime changed_at;
+        /* Page links that were issued before this time have ended. A token counts in minutes, so this is a whole minute
+         * after changed_at, and after the links_from of the person's previous change. */
+        WallTime links_from;
+        bool is_announced; /* The list of their open work has been queued, or none was needed. */
+} AddressChange;
+
+typedef struct AddressChanges {
+        AddressChange *items; /* Sorted by key. */
+        size_t count;
+} AddressChanges;
+
+/* The changes are stored as one text, so that a cache can tell cheaply whether it is still current. *ret is absent if
+ * there are none. */
+int store_address_changes_text(Store *store, Arena *arena, Text *ret) MUST_CHECK;
+AddressChanges address_changes_parse(Text text, Arena *arena);
+
+/* Replaces all stored changes. Sorts `all`. */
+int store_address_changes_save(Store *store, AddressChanges all) MUST_CHECK;
+
+/* Returns NULL if the person's address has never changed. */
+AddressChange *address_changes_find(AddressChanges all, Text key);

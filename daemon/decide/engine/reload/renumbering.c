@@ -1,6 +1,7 @@
 #include "engine/renumbering.h"
 
 #include "cluster/cluster.h"
+#include "jobs/address_changes.h"
 #include "store/meta.h"
 #include "store/renaming.h"
 
@@ -40,6 +41,9 @@ int renumbering_apply(Txn *tx, const Config *config)
                 return 0;
         if (!stored.data || json_read_in(arena, stored, &record) != JSON_FAULT_NONE)
                 record = NULL;
+        r = address_changes_record(tx, &config->roster, record);
+        if (r < 0)
+                return r;
         Rename *renames = arena_array(arena, Rename, json_count(record) + 1);
         const size_t count = renames_find(record, &config->roster, renames);
         if (count > 0) {
