@@ -135,6 +135,6 @@ void mail_read(Text bytes, Arena *arena, MailMessage *ret)
         m.is_automatic = is_automatic(&headers, m.subject, m.is_report, arena);
         m.may_be_personal = !m.is_report && may_be_personal(&headers, m.subject, arena);
         m.whole_text = m.is_report ? TEXT_NONE : banner_skip(text_cut(parts.text, MAIL_TEXT_BYTES_MAX), arena);
-        m.text = m.is_report ? TEXT_NONE : words_own(m.whole_text, arena);
+        m.text = m.is_report ? TEXT_NONE : words_own(m.whole_text, m.subject, arena);
         *ret = m;
 }

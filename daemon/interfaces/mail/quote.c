@@ -6,7 +6,11 @@
 enum {
         MARK_BYTES_MAX = 500, /* longer lines are somebody's words */
         INTRODUCTION_LINES_MAX = 3,
-        BLOCK_LINES_MAX = 8
+        BLOCK_LINES_MAX = 8,
+        LABEL_BYTES_MAX = 32,
+        DATE_DIGITS_MIN = 7,
+        SUBJECT_BYTES_MIN = 8,
+        RULE_TITLE_BYTES_MAX = 64
 };
 
 /* What introduces a quote: "On Fri, 20 Nov 2026 at 08:43, Alerts <alerts@example.com> wrote:" */
@@ -169,12 +173,23 @@ static bool begins_with_time(Text line)
         return begins_with_any(line, STARTS, COUNT_OF(STARTS)) && digits_in(line) > 0;
 }
 
+/* "Alerts <alerts@example.com>", or Outlook's "Alerts [mailto:alerts@example.com]" */
+static bool has_bracketed_address(Text line)
+{
+        const char *at = line.len > 0 ? memchr(line.data, '@', line.len) : NULL;
+        if (!at)
+                return false;
+        const Text before = { line.data, (size_t)(at - line.data) }, after = text_from_offset(line, before.len);
+        return (memchr(before.data, '<', before.len) && memchr(after.data, '>', after.len)) ||
+               memmem(before.data, before.len, "[mailto:", 8);
+}
+
 /* It names a time and who wrote. */
 static bool is_introduction(Text line)
 {
         return text_ends(line, TEXT(":")) && digits_in(line) >= 3 &&
                (begins_with_time(line) || folded_contains(line, TEXT("@"))) &&
-               (has_any(line, VERBS, COUNT_OF(VERBS)) || text_ends(line, TEXT(">:")));
+               (has_any(line, VERBS, COUNT_OF(VERBS)) || text_ends(line, TEXT(">:")) || has_bracketed_address(line));
 }
 
 /* How many lines introduce a quote here. Programs wrap them, and put them right behind what the person wrote. */
@@ -218,6 +233,58 @@ static bool is_header_block(Text rest, Arena *arena)
                 labels += is_label;
         }
         return labels >= 3;
+}
+
+/* Returns what follows a short label in any language, as in "Onderwerp: Call Marta"; absent if there is no label. */
+static Text labelled_value(Text line, Arena *arena)
+{
+        line = line_plain(line, arena);
+        for (size_t i = 1; i < MIN_OF(line.len, (size_t)LABEL_BYTES_MAX); i++) {
+                const Text rest = text_from_offset(line, i);
+                const size_t colon = rest.data[0] == ':' ? 1 : text_starts(rest, TEXT("：")) ? strlen("：") : 0;
+                if (colon > 0)
+                        return digits_in((Text){ line.data, i }) == 0 ? text_from_offset(rest, colon) : TEXT_NONE;
+        }
+        return TEXT_NONE;
+}
+
+/* The same block in a language whose labels we do not know. People write labelled lines too, so it must begin with a
+ * sender's address, or repeat the subject that the reply answers, and go on with a date or a recipient. */
+static bool is_unknown_header_block(Text rest, Text subject, Arena *arena)
+{
+        Text line;
+        bool begins_with_sender = false, has_date = false, has_subject = false;
+        size_t labels = 0;
+        for (; labels < BLOCK_LINES_MAX && text_split(&rest, '\n', &line); labels++) {
+                const Text labelled = labelled_value(line, arena), value = text_trim(labelled);
+                const bool is_date = digits_in(value) >= DATE_DIGITS_MIN && memchr(value.data, ' ', value.len);
+                if (!labelled.data || (labels == 1 && !is_date && !has_bracketed_address(value)))
+                        break;
+                begins_with_sender |= labels == 0 && has_bracketed_address(value);
+                has_date |= is_date;
+                has_subject |= value.len >= SUBJECT_BYTES_MIN && folded_contains(line_plain(subject, arena), value);
+        }
+        return has_date && ((labels >= 3 && has_subject) || (labels >= 4 && begins_with_sender));
+}
+
+/* Some phones put no line break before "-------- Original message --------From: Alerts". Returns what precedes such a
+ * rule in the line; absent if there is none. */
+static Text words_before_inline_rule(Text line, Arena *arena)
+{
+        const char *rule = line.len > 0 ? memmem(line.data, line.len, "----", 4) : NULL;
+        if (!rule)
+                return TEXT_NONE;
+        const Text before = { line.data, (size_t)(rule - line.data) };
+        Text rest = text_from_offset(line, before.len);
+        while (text_starts(rest, TEXT("-")))
+                rest = text_from_offset(rest, 1);
+        const char *closing = memmem(rest.data, MIN_OF(rest.len, (size_t)RULE_TITLE_BYTES_MAX), "----", 4);
+        if (!closing)
+                return TEXT_NONE;
+        rest = text_from_offset(rest, (size_t)(closing - rest.data));
+        while (text_starts(rest, TEXT("-")))
+                rest = text_from_offset(rest, 1);
+        return text_trim(rest).len == 0 || labelled_value(rest, arena).data ? before : TEXT_NONE;
 }
 
 /* "-----Original Message-----", also with more behind it, or "________________________________" */
@@ -272,7 +339,7 @@ static Text quote_passed(Text rest, size_t introduction)
 }
 
 /* Collects the text above, between and below marked quotes. A signature ends it, unless nothing came before. */
-Text words_own(Text text, Arena *arena)
+Text words_own(Text text, Text subject, Arena *arena)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         Buffer own = buffer_in(arena);
@@ -281,8 +348,14 @@ Text words_own(Text text, Arena *arena)
         while (before = rest, text_split(&rest, '\n', &line)) {
                 arena_reset(scratch);
                 size_t introduction = introduction_lines(before, scratch);
-                if (is_rule(line) || is_header_block(before, scratch))
+                if (is_rule(line) || is_header_block(before, scratch) || is_unknown_header_block(before, subject, scratch))
                         break;
+                const Text last_words = is_quoted(line) ? TEXT_NONE : words_before_inline_rule(line, scratch);
+                if (last_words.data) {
+                        line = last_words;
+                        rest = TEXT_NONE;
+                        introduction = 0;
+                }
                 if (introduction > 0 || is_quoted(line)) {
                         rest = quote_passed(before, introduction);
                         is_in_signature = false;

@@ -6,7 +6,8 @@
 
 #include "base/arena.h"
 
-Text words_own(Text text, Arena *arena);
+/* `subject` is that of the reply, and may be absent. */
+Text words_own(Text text, Text subject, Arena *arena);
 
 /* For text that only people read, where a cut costs more than a quote that stays. Removes only quoted lines that occur in
  * `known`, and the introduction or headers of a quote that names `sender` or `sender_name`. */
