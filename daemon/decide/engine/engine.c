@@ -12,6 +12,7 @@
 #include "engine/config_sync.h"
 #include "engine/in_force.h"
 #include "engine/renumbering.h"
+#include "input_tokens.h"
 #include "jobs/jobs.h"
 #include "outbox/channel_problem.h"
 #include "outbox/outbox.h"
@@ -338,6 +339,7 @@ static int transaction_try(Engine *engine, Batch *batch)
         tx.config = batch->config;
         batch->result.error = 0;
         batch->result.error_text = TEXT_NONE;
+        inputs_tokens_remove(batch);
         const ArenaMark start = arena_mark(batch->arena);
         const size_t deliveries_wanted = batch->deliveries_wanted;
         const MonoTime started = clock_mono();

@@ -4,6 +4,7 @@
 #include "cases/owners.h"
 #include "cluster/cluster.h"
 #include "config/team_channel.h"
+#include "deliver/token_removal.h"
 #include "jobs/commands.h"
 #include "outbox/outbox.h"
 #include "store/silences.h"
@@ -163,6 +164,7 @@ static int silence_begin(Txn *tx, Silence *s, const char **ret_refusal)
                 return 0;
         const Rule *rule = rule_find(&tx->config->rules, s->rule);
         s->severity = rule ? rule->severity : SEVERITY_LOW;
+        s->reason = staff_tokens_remove(tx->config, s->reason, tx->arena);
         s->began_at = tx->now;
         silence_arm(tx, s, s->until);
         return store_silence_add(tx->store, s);

@@ -6,11 +6,12 @@
 
 #include "base/base64.h"
 #include "base/buffer.h"
+#include "deliver/token_removal.h"
 
 enum {
         VERSION = 1,
         VERSION_WITH_ID = 2,
-        MAC_BYTES = 16,       /* of 32: 128 bits that nobody guesses, and a shorter link */
+        MAC_BYTES = LINK_MAC_BYTES,
         SHORT_MAC_BYTES = 10, /* beside an ID in a reply address, whose local part has 64 characters at most */
         TOKEN_BYTES = 400     /* a longer one is none of ours */
 };
@@ -129,6 +130,21 @@ static bool fields_read(Text bytes, Link *ret)
         return true;
 }
 
+size_t link_holder_offset(Text bytes)
+{
+        /* Expiry times from 1974 to 2480 take four bytes. */
+        enum { MINUTES_MIN = 1 << 21, MINUTES_MAX = 1 << 28 };
+        int64_t minutes, number, sequence;
+        if (bytes.len == 0 || (bytes.data[0] != VERSION && bytes.data[0] != VERSION_WITH_ID))
+                return 0;
+        Text rest = text_from_offset(bytes, 1);
+        if (!number_cut(&rest, &minutes) || minutes < MINUTES_MIN || minutes >= MINUTES_MAX)
+                return 0;
+        if (!number_cut(&rest, &number) || !number_cut(&rest, &sequence))
+                return 0;
+        return bytes.len - rest.len + (bytes.data[0] == VERSION_WITH_ID ? sizeof((CaseId){ 0 }.bytes) : 0);
+}
+
 /* Would we have written it so? Compared as a whole, so that there is no second spelling of a link. */
 static bool is_ours(Text key, const Link *link, Text token, Arena *arena)
 {
@@ -185,25 +201,12 @@ static bool starts_with_staff_address(const WebAccess *web, Text text)
         return text_starts(path, TEXT("/")) && !text_starts(path, TEXT("/customer/"));
 }
 
-/* In base64, the version makes every token begin with "A". */
-static bool starts_with_token(const Config *config, Text text, Arena *scratch)
-{
-        size_t len = 0;
-        if (text.data[0] != 'A')
-                return false;
-        while (len < text.len && len <= TOKEN_BYTES && text_is_word((Text){ text.data + len, 1 }, "-_"))
-                len++;
-        return len > MAC_BYTES && len <= TOKEN_BYTES &&
-               (link_read(&config->web, (Text){ text.data, len }, WALL_NEVER, scratch, &(Link){ 0 }) != LINK_BAD ||
-                link_read_team(config, (Text){ text.data, len }, WALL_NEVER, scratch, &(Link){ 0 }) != LINK_BAD);
-}
-
 bool link_is_in_text(const Config *config, Text text, Arena *scratch)
 {
-        for (; config->web.url.data && text.len > 0; text = text_from_offset(text, 1))
-                if (starts_with_staff_address(&config->web, text) || starts_with_token(config, text, scratch))
+        for (Text rest = text; config->web.url.data && rest.len > 0; rest = text_from_offset(rest, 1))
+                if (starts_with_staff_address(&config->web, rest))
                         return true;
-        return false;
+        return staff_tokens_remove(config, text, scratch).data != text.data;
 }
 
 void link_identify(Link *link, const Roster *roster)

@@ -59,7 +59,12 @@ LinkState link_read(const WebAccess *web, Text token, WallTime now, Arena *arena
 /* The same for a team link; link_read() accepts none. It is bad once its channel is no team channel. */
 LinkState link_read_team(const Config *config, Text token, WallTime now, Arena *arena, Link *ret);
 
-/* Whether the text has the address of a staff page, or a signed token behind any host name or inside another URL. */
+/* A token's bytes are its fields, its holder's key, and a signature of this length: 128 bits that nobody guesses. */
+enum { LINK_MAC_BYTES = 16 };
+/* Returns where the holder's key begins if these bytes start like a token's, and otherwise 0. Verifies nothing. */
+size_t link_holder_offset(Text bytes);
+
+/* Whether the text has the address of a staff page, or anything that staff_tokens_remove() would remove. */
 bool link_is_in_text(const Config *config, Text text, Arena *scratch);
 
 /* For a link of staff that was read: its person gets today's ID, which is empty if they are not in the roster. */

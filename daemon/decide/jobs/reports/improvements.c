@@ -2,6 +2,7 @@
 #include <errno.h>
 
 #include "config/taxonomy.h"
+#include "deliver/token_removal.h"
 #include "jobs/jobs.h"
 #include "outbox/outbox.h"
 #include "text/grapheme.h"
@@ -64,6 +65,8 @@ int improvement_save(Txn *tx, Text by, const Improvement *before, Improvement *m
                                      : zone_day_begins(tx->config->zone, m->due_day);
                 scheduler_hint(tx->writer->scheduler, JOB_IMPROVEMENTS, m->remind_at);
         }
+        m->title = staff_tokens_remove(tx->config, m->title, tx->arena);
+        m->notes = staff_tokens_remove(tx->config, m->notes, tx->arena);
         m->version++;
         const int r = store_improvement_save(tx->store, m);
         if (r < 0 || !is_assigned || !owner)
