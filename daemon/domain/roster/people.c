@@ -186,14 +186,34 @@ bool email_addresses_match(Text a, Text b)
         return a.len == b.len && (a.len == 0 || strncasecmp(a.data, b.data, a.len) == 0);
 }
 
+/* Returns whether the tables give the person cases, a team or a colleague to stand in for. */
+static bool person_has_duties(const Roster *roster, Text id)
+{
+        for (size_t i = 0; i < roster->territory_count; i++)
+                if (text_equal(roster->territories[i].owner, id))
+                        return true;
+        for (const Group *g = roster->groups; g < roster->groups + roster->group_count; g++)
+                if (group_has(g, id) || text_equal(g->manager, id) || text_equal(g->director, id))
+                        return true;
+        for (const Person *p = roster->persons; p < roster->persons + roster->person_count; p++)
+                if (text_equal(p->manager, id) || text_equal(p->director, id) || text_equal(p->delegate, id))
+                        return true;
+        return false;
+}
+
+/* A directory export may give a rep a second row, for an administrator's account, so a row with duties wins. */
 const Person *roster_person_by_email(const Roster *roster, Text address, WallTime now)
 {
+        const Person *first = NULL;
         for (size_t i = 0; i < roster->person_count && address.len > 0; i++) {
                 const Person *p = &roster->persons[i];
-                if (email_addresses_match(p->email, address) && roster_person(roster, p->id, now) == p)
+                if (!email_addresses_match(p->email, address) || roster_person(roster, p->id, now) != p)
+                        continue;
+                if (person_has_duties(roster, p->id))
                         return p;
+                first = first ?: p;
         }
-        return NULL;
+        return first;
 }
 
 Text roster_key(const Roster *roster, Text id)

@@ -41,17 +41,31 @@ static Text expired_link_url(const Visit *v)
         return buffer_text(&b);
 }
 
-/* Queues a new link for the holder of the expired link, or for the person with the posted email address. The link
- * goes only to that person, and the response does not reveal whether they exist. */
+/* Several rows may have one address, such as a person's ordinary account and their administrator's account. */
+static int links_for_address_enqueue(Session *session, Text address, WallTime now)
+{
+        const Roster *roster = &session_config(session)->roster;
+        for (const Person *p = roster->persons; p < roster->persons + roster->person_count && address.len > 0; p++) {
+                if (!email_addresses_match(p->email, address) || roster_person(roster, p->id, now) != p)
+                        continue;
+                const int r = outbox_send_link(session, p->id, TEXT_NONE, now);
+                if (r < 0)
+                        return r;
+        }
+        return 0;
+}
+
+/* Queues a new link for the holder of the expired link, or for everybody with the posted email address. A link goes
+ * only to its holder, and the response does not reveal whether they exist. */
 static void new_link_enqueue(Request *q, Session *session, WallTime now)
 {
         const Visit *v = q->userdata;
-        const Roster *roster = &session_config(session)->roster;
-        const Person *person = q->caller.data
-                                       ? roster_person(roster, q->caller, now)
-                                       : roster_person_by_email(roster, text_trim(web_field(v->request, "email")), now);
-        const Text expired = v->kind ? expired_link_url(v) : TEXT_NONE;
-        (void)store_answered(q, session, person ? outbox_send_link(session, person->id, expired, now) : 0);
+        int r = 0;
+        if (!v->kind)
+                r = links_for_address_enqueue(session, text_trim(web_field(v->request, "email")), now);
+        else if (roster_person(&session_config(session)->roster, q->caller, now))
+                r = outbox_send_link(session, q->caller, expired_link_url(v), now);
+        (void)store_answered(q, session, r);
 }
 
 static void new_link_send(Visit *v)

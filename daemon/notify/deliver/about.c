@@ -454,6 +454,16 @@ static Text mention_test_note(const About *about, Arena *arena)
                            TEXT_ARG(name), rules->chat_name_help);
 }
 
+static bool reader_shares_address(const About *about, WallTime now)
+{
+        const Roster *roster = &about->config->roster;
+        for (const Person *p = roster->persons; p < roster->persons + roster->person_count; p++)
+                if (!text_equal(p->id, about->reader->id) && p->email.len > 0 &&
+                    email_addresses_match(p->email, about->reader->email) && roster_person(roster, p->id, now) == p)
+                        return true;
+        return false;
+}
+
 Wording delivery_wording(const Delivery *d, WallTime now, Arena *arena)
 {
         if (d->about->customer) {
@@ -479,6 +489,10 @@ Wording delivery_wording(const Delivery *d, WallTime now, Arena *arena)
         }
         if (wording.link.data && delivery_links_to_team(d))
                 wording.label = text_from(phrase(facts.language, PHRASE("View your team")));
+        /* Each person at a shared address gets a sign-in link, so the title must say whose it is. */
+        if (d->message == MESSAGE_LINK && d->about->config && d->about->reader && reader_shares_address(d->about, now))
+                wording.title = arena_join(arena, wording.title, TEXT(": "),
+                                           grapheme_isolate(arena, party_name((Party){ d->about->reader })));
         if (wording.link.data && delivery_is_work_list(d))
                 wording.label = text_from(phrase(facts.language, PHRASE("My work")));
         if (d->about->channel->is_team && d->about->reader)

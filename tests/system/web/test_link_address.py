@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import http.client
 import json
+import time
+from contextlib import closing
 from datetime import timedelta
 
 import pytest
 from delivery.test_customer_messages import Shop, link, text
-from harness.chats import secret_file
+from harness.chats import page, secret_file
 from harness.company import complaint, day
 from harness.core import Env, eventually
 from harness.forms import Page
@@ -15,6 +18,8 @@ from harness.reply_team import reply_to
 from intake.test_review import restart_later
 from replies import test_chat_buttons as chat
 from replies.test_cover import ANA, Office
+
+from web.test_page import token
 
 NEW = "ana.lima@example.com"
 LIST = "links in earlier messages no longer work"
@@ -27,8 +32,8 @@ def change_address(shop: Shop, address: str, who: str = "ana") -> None:
 
 
 def assert_has_ended(url: str) -> None:
-    page = Page(url)
-    assert page.status == 410 and "Marta" not in page.body and "/me/" not in page.body
+    shown = Page(url)
+    assert shown.status == 410 and "Marta" not in shown.body and "/me/" not in shown.body
     assert Page(url, [("result", "lost")]).status == 410
 
 
@@ -133,3 +138,50 @@ def test_a_button_ends_too(env: Env) -> None:
         return alerts[-1] if alerts else None
     assert office.press(chat.buttons(eventually(newest_alert, "she gets a new alert"))["I spoke to them"]) == 200
     assert office.case()["state"] == "contacted"
+
+
+def test_each_row_at_an_address_gets_a_sign_in_link(env: Env) -> None:
+    shop = Shop(env)
+    shop.people["adm-alima"] = shop.people["ana"] | {"id": "adm-alima", "name": "Ana Lima (Admin)"}
+    shop.start(complaint("Marta", "ana"))
+    Page(shop.url + "/").submit(email=ANA.upper())
+    pages = {mail["Subject"]: Page(link(mail)).text for mail in (shop.mail(ANA, "sign-in link", count) for count in (1, 2))}
+    assert {subject: "Marta" in shown for subject, shown in pages.items()} == {
+        "Your sign-in link: Ana Lima": True, "Your sign-in link: Ana Lima (Admin)": False}
+
+
+def test_instances_agree_on_the_change_and_send_one_list(env: Env) -> None:
+    kafka, receivers = env.kafka(), env.receivers()
+    topic, web = env.topic(kafka), {name: page(env) for name in "ab"}
+    database = env.postgres().conninfo()
+    daemons = [env.instance(name, database, kafka, topic, receivers, {"closedloopd.conf": {"web": web[name]}}).start() for name in web]
+    kafka.produce(topic, [complaint("Marta", "uki")])
+    eventually(lambda: [row for row in daemons[0].ctl("deliveries") if row["state"] == "accepted"], "Ana is alerted")
+    old = token("ana", until=time.time() + 13 * 86400)
+    assert [Page(f"http://{site['listen']}/me/{old}").status for site in web.values()] == [200, 200]
+
+    for daemon in daemons:
+        people = daemon.config.parent / "people.csv"
+        people.write_text(people.read_text(encoding="utf-8").replace(ANA, NEW), encoding="utf-8")
+        daemon.ctl("reload", "--yes")
+    listed = eventually(lambda: [json.loads(record["body"]) for record in receivers.records("http") if LIST in record["body"]], "the list")
+    new = listed[0]["data"]["url"].rsplit("/", 1)[1]
+    for site in web.values():
+        assert [Page(f"http://{site['listen']}/me/{each}").status for each in (old, new)] == [410, 200]
+    assert sum(row["message"] == "signal" for row in daemons[1].ctl("deliveries")) == 1
+
+
+def test_a_login_is_for_the_row_with_duties_and_ends_with_its_address(env: Env) -> None:
+    shop = Shop(env)
+    shop.main["web"] |= {"user_header": "X-Email"}
+    shop.people["adm-alima"] = shop.people["ana"] | {"id": "adm-alima", "name": "Ana Lima (Admin)"}
+    shop.start(complaint("Marta", "ana"))
+
+    def get(path: str, headers: dict[str, str]) -> http.client.HTTPResponse:
+        connection = env.cleanup.enter_context(closing(http.client.HTTPConnection(shop.listen, timeout=60)))
+        connection.request("GET", path, headers=headers)
+        return connection.getresponse()
+    cookie = {"Cookie": get("/", {"X-Email": ANA}).headers["Set-Cookie"].split(";")[0]}
+    assert b"Marta" in get("/me/", cookie).read()
+    change_address(shop, NEW)
+    assert get("/me/", cookie).status == 303
