@@ -80,7 +80,7 @@ bool principal_may_act_as(const Principal *p, Text by)
 {
         if (p->person.data)
                 return text_equal(by, p->person);
-        return p->scope >= (text_is(by, "administrator") ? API_ADMIN : API_ACT);
+        return p->scope >= (text_is(by, AUTHOR_ADMINISTRATOR) ? API_ADMIN : API_ACT);
 }
 
 static bool event_kind_is_listed(EventKind kind, const EventKind *kinds, size_t count)

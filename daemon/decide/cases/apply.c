@@ -68,7 +68,7 @@ static int owner_tally(Txn *tx, const Case *before, const CaseEvent *event, cons
         Tally told = { TALLY_OWNER, outcome->next.owner, day };
         for (size_t i = 0; i < outcome->tell_count; i++)
                 told.messages += outcome->tells[i].why == RECIPIENT_OWNER && delivery_is_of_step(&outcome->tells[i]);
-        bool has_acted = text_equal(event->by, before->owner) || text_is(event->by, "administrator") ||
+        bool has_acted = text_equal(event->by, before->owner) || text_is(event->by, AUTHOR_ADMINISTRATOR) ||
                          group_has(roster_group(&tx->config->roster, before->owner), event->by);
         int r = told.messages > 0 ? store_tally_add(tx->store, &told) : 0;
         return r < 0 || !has_acted ? r

@@ -20,7 +20,7 @@ static int no_contact_note_add(Txn *tx, Subject *s, const Response *later)
                 .kind = EVENT_NOTE,
                 .engine = CASE_ENGINE,
                 .at = tx->now,
-                .by = TEXT("survey"),
+                .by = TEXT(AUTHOR_SURVEY),
                 .key = id_text(id_of_case(WALL_NONE, later->source->name, later->id), key),
                 .note = text_from(words),
         };

@@ -14,7 +14,7 @@ enum {
 
 int cooldown_close(Txn *tx, Subject *s, int64_t reached_in)
 {
-        CaseEvent close = { .by = TEXT("quarantine"), .outcome = OUTCOME_REACHED_BEFORE, .reached_in = reached_in };
+        CaseEvent close = { .by = TEXT(AUTHOR_COOLDOWN), .outcome = OUTCOME_REACHED_BEFORE, .reached_in = reached_in };
         return case_close(tx, s, &close, MESSAGE_NO_SECOND_CALL);
 }
 
@@ -68,7 +68,7 @@ static int case_resume(Txn *tx, Subject *s, WallTime since)
         r = cooldown_find_contact(tx, s->c.customer, s->c.severity, &reached_in);
         if (r < 0 || reached_in != 0)
                 return r;
-        return case_reopen(tx, s, TEXT("quarantine"), wall_later(s->c.submitted_at, wall_earlier(spared->submitted_at, tx->now)));
+        return case_reopen(tx, s, TEXT(AUTHOR_COOLDOWN), wall_later(s->c.submitted_at, wall_earlier(spared->submitted_at, tx->now)));
 }
 
 int cooldown_on_action(Txn *tx, const Act *act)

@@ -74,7 +74,7 @@ static int reassigning_step_find(Txn *tx, const Subject *s, Step *ret)
 /* Not done if nobody else can take the case; the step then sends its message. */
 static int policy_reassign(Txn *tx, Subject *s, bool *ret_is_done)
 {
-        CaseEvent event = { .kind = EVENT_ASSIGN, .engine = CASE_ENGINE, .at = tx->now, .by = TEXT("policy") };
+        CaseEvent event = { .kind = EVENT_ASSIGN, .engine = CASE_ENGINE, .at = tx->now, .by = TEXT(AUTHOR_POLICY) };
         CaseOutcome outcome;
         Step step;
         int r = reassigning_step_find(tx, s, &step);
@@ -121,7 +121,7 @@ int case_on_timer(Txn *tx, int64_t case_number)
         if (r >= 0 && !is_done)
                 r = policy_reassign(tx, &s, &is_done);
         if ((s.c.state == CASE_OPEN || wall_is_set(s.c.due_at)) && r >= 0 && !is_done)
-                r = case_apply_due(tx, &s, TEXT("clock"), TEXT_NONE, (StepList){ 0 });
+                r = case_apply_due(tx, &s, TEXT(AUTHOR_CLOCK), TEXT_NONE, (StepList){ 0 });
         subject_done(&s);
         arena_rewind(tx->arena, start); /* for the next of hundreds: it is still in the caches */
         return r;

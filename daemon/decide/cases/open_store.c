@@ -109,7 +109,7 @@ static void event_begin(Txn *tx, CaseOpening *o)
                 event->caller = request->act->caller;
                 event->submitted_at = tx->now;
         } else {
-                event->by = TEXT("survey");
+                event->by = TEXT(AUTHOR_SURVEY);
                 event->submitted_at = response->submitted;
         }
 }

@@ -111,7 +111,7 @@ int case_on_review(Txn *tx, Act *act)
         CLEANUP(arena_freep) Arena *memory = arena_new(8192);
         ReviewRow row = { 0 };
         act_clear(act);
-        if (!text_is(act->by, "administrator") && !roster_person(&tx->config->roster, act->by, tx->now))
+        if (!text_is(act->by, AUTHOR_ADMINISTRATOR) && !roster_person(&tx->config->roster, act->by, tx->now))
                 return act_refuse_stranger(tx, act, act->by);
         int r = store_review_load(tx->store, act->review, memory, &row);
         act->is_repeated = row.response.case_number > 0;

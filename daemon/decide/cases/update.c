@@ -204,7 +204,7 @@ static int case_follow(Txn *tx, Subject *s, const Growth *g)
                 .kind = EVENT_CHANGED,
                 .engine = CASE_ENGINE,
                 .at = tx->now,
-                .by = TEXT("survey"),
+                .by = TEXT(AUTHOR_SURVEY),
                 .response_id = g->row.id,
                 .source = g->row.source,
                 .submitted_at = g->row.submitted_at,

@@ -64,7 +64,7 @@ static int drill_fail(Txn *tx, DrillRow *d, Text fault)
 static int drill_close(Txn *tx, DrillRow *d)
 {
         Subject s;
-        CaseEvent close = { .by = TEXT("clock"), .outcome = OUTCOME_NOT_A_COMPLAINT };
+        CaseEvent close = { .by = TEXT(AUTHOR_CLOCK), .outcome = OUTCOME_NOT_A_COMPLAINT };
         d->is_over = true;
         int r = store_drill_save(tx->store, d);
         if (r >= 0)

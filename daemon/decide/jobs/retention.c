@@ -95,7 +95,8 @@ static int case_age(Txn *tx, RetentionJob *job, const AgeingRow *row, WallTime b
                 if (r >= 0 && answered_at.us >= before.us)
                         return wait_on(tx, *row, answered_at);
                 if (r >= 0)
-                        r = case_anonymise(tx, &c, row->kind == AGEING_ASKED ? TEXT("administrator") : TEXT("clock"));
+                        r = case_anonymise(tx, &c,
+                                           row->kind == AGEING_ASKED ? TEXT(AUTHOR_ADMINISTRATOR) : TEXT(AUTHOR_CLOCK));
         }
         return r < 0 ? r : rows_erase(tx, job, row, &c, ERASURE_PERSON, WALL_NEVER);
 }

@@ -90,7 +90,7 @@ static int retime_resolve(Txn *tx, RosterJob *job, const Subject *s, CaseEvent *
         const StepList was = ladder_refit(&s->scene, &s->c, alert, told_at, tx->arena);
         const Reader owner = { party_zone(s->scene.owner) };
         *ret = ladder_due(&s->scene, &moved, alert, told_at, tx->arena);
-        ret->by = TEXT("calendar");
+        ret->by = TEXT(AUTHOR_CALENDAR);
         for (size_t i = 0; i < MIN_OF(was.count, ret->steps.count) && !ret->choice.data; i++) {
                 const Step *old = &was.items[i], *new = &ret->steps.items[i];
                 if (old->due_at.us != new->due_at.us)

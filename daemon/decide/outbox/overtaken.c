@@ -131,7 +131,7 @@ int outbox_edit_sent(Txn *tx, const Subject *s, const CaseEvent *event, const Ca
         Delivery *rows;
         const DeliveryFilter filter = { .case_number = now->number,
                                         .limit = tx->config->has_pager ? INCIDENT_ROWS_MAX : ROWS_MAX };
-        if (event->kind == EVENT_FORGET && text_is(event->by, "clock")) /* nobody looks at such old ones */
+        if (event->kind == EVENT_FORGET && text_is(event->by, AUTHOR_CLOCK)) /* nobody looks at such old ones */
                 return 0;
         const bool edits_chats = event->kind != EVENT_FLAGGED; /* which has messages of its own */
         if (!((tx->config->has_changing_chats && edits_chats) || tx->config->has_pager) || !has_moved(&s->c, now))

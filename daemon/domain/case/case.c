@@ -515,7 +515,7 @@ static void verb_climb(CaseWork *w)
         tells_of_event(w);
         ladder_climb(w, e->has_steps ? e->steps : w->c->steps);
         silence_follow(w);
-        w->is_silent = w->count == 0 && !text_is(e->by, "calendar") && e->follow_ups.count == 0 &&
+        w->is_silent = w->count == 0 && !text_is(e->by, AUTHOR_CALENDAR) && e->follow_ups.count == 0 &&
                        !silence_has_effect(w) && w->next.is_held == w->c->is_held &&
                        w->next.due_at.us == ladder_due_at(w->c).us && w->next.told_at.us == w->c->told_at.us;
 }
@@ -672,7 +672,7 @@ static void verb_give(CaseWork *w)
         }
         bool goes_on = w->c->state == CASE_OPEN && w->event->has_steps;
         owner_change(w);
-        w->next.level += text_is(w->event->by, "policy"); /* an escalation step */
+        w->next.level += text_is(w->event->by, AUTHOR_POLICY); /* an escalation step */
         w->next.epoch += goes_on; /* its messages are new ones, also to somebody who had the case before */
         tells_of_event(w);
         if (!goes_on)
@@ -910,7 +910,7 @@ static void unread_note_update(CaseWork *w)
 {
         const CaseEvent *e = w->event;
         const bool is_note = e->kind == EVENT_NOTE || e->kind == EVENT_PREFER || e->kind == EVENT_REJECT ||
-                             (e->kind == EVENT_ASSIGN && !text_is(e->by, "roster"));
+                             (e->kind == EVENT_ASSIGN && !text_is(e->by, AUTHOR_ROSTER));
         if (e->engine < 3 || e->kind == EVENT_UNDO)
                 return;
         if (w->next.state == CASE_CLOSED || text_equal(e->by, w->next.owner))

@@ -18,7 +18,7 @@ bool reschedule_event_build(const LadderScene *scene, const Case *c, Arena *aren
         *ret = (CaseEvent){ .kind = EVENT_DUE,
                             .engine = CASE_ENGINE,
                             .at = scene->now,
-                            .by = TEXT("clock"),
+                            .by = TEXT(AUTHOR_CLOCK),
                             .reschedules = true,
                             .mode = c->mode,
                             .window_ends_at = ladder_deadline(scene, scene->now),

@@ -132,7 +132,7 @@ static bool act_fill(Request *q, const ActionArgs *a, Act *act)
                 .kind = kind,
                 .case_number = a->number,
                 .case_id = q->case_id,
-                .by = a->by.len > 0 ? a->by : TEXT("administrator"),
+                .by = a->by.len > 0 ? a->by : TEXT(AUTHOR_ADMINISTRATOR),
                 .door = q->door,
                 .caller = q->caller,
                 .key = a->key,

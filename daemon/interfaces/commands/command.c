@@ -59,14 +59,14 @@ static bool actor_default_and_authorize(Request *q, const Roster *roster)
                 return access_decide(&q->principal, OPERATION_RECORD_ABSENCE, &(Case){ .owner = *actor }) !=
                                ACCESS_NONE ||
                        request_fail(q, ERROR_FORBIDDEN, "permission denied");
-        if (!principal_may_act_as(&q->principal, text_trim(*actor).len > 0 ? text_trim(*actor) : TEXT("administrator")))
+        if (!principal_may_act_as(&q->principal, text_trim(*actor).len > 0 ? text_trim(*actor) : TEXT(AUTHOR_ADMINISTRATOR)))
                 return q->principal.person.data
                                ? request_fail(q, ERROR_FORBIDDEN, "this token belongs to another person")
                                : request_fail(q, ERROR_USAGE, "--by is required: give the person's ID from people.csv");
         /* The engine refuses an unknown person too, but the API reports it as an invalid request. */
         if (q->interface != INTERFACE_API || !actor->data)
                 return true;
-        if (text_is(*actor, "administrator") || roster_person(roster, *actor, clock_wall()))
+        if (text_is(*actor, AUTHOR_ADMINISTRATOR) || roster_person(roster, *actor, clock_wall()))
                 return true;
         if (request_fail_joiner(q, ERROR_USAGE, roster, *actor, clock_wall()))
                 return false;

@@ -127,7 +127,7 @@ static bool people_check(Request *q, const Staff *staff, Text from, const Reassi
         if (!party_is_somebody(to))
                 return request_fail(q, ERROR_REFUSED, "--to: no person or group has the ID \"" TEXT_F "\"",
                                     TEXT_ARG(request->to));
-        if (!text_is(request->by, "administrator") && !roster_person(staff->roster, request->by, staff->now))
+        if (!text_is(request->by, AUTHOR_ADMINISTRATOR) && !roster_person(staff->roster, request->by, staff->now))
                 return request_fail(q, ERROR_REFUSED, "--by: no person has the ID \"" TEXT_F "\"",
                                     TEXT_ARG(request->by));
         return !staff_is_away(staff, to) ||
@@ -219,7 +219,7 @@ static void on_bulk_cases_selected(void *userdata)
 bool reassign_owner(Request *q, const ActionArgs *a)
 {
         BulkRequest *bulk = arena_new_of(q->arena, BulkRequest);
-        *bulk = (BulkRequest){ q, { a->by.len > 0 ? a->by : TEXT("administrator"), a->to, a->note }, a };
+        *bulk = (BulkRequest){ q, { a->by.len > 0 ? a->by : TEXT(AUTHOR_ADMINISTRATOR), a->to, a->note }, a };
         const bool has_selection = a->from_owner.data || a->territory.data;
         /* An empty value must not widen the selection. */
         const bool has_empty_value =

@@ -37,7 +37,7 @@ const CaseEvent *page_last_event(const CasePage *page, EventKind kind)
 
 bool page_event_is_by_staff(const PageView *p, const CaseEvent *e)
 {
-        return text_is(e->by, "administrator") || roster_named(&p->config->roster, e->by);
+        return text_is(e->by, AUTHOR_ADMINISTRATOR) || roster_named(&p->config->roster, e->by);
 }
 
 Text page_money_exact(const PageView *p, double amount)
@@ -86,7 +86,7 @@ static void event_object_open(const PageView *p, const CaseEvent *e, bool has_wo
                      J_WORD("outcome", has_outcome ? outcome_words(e->outcome) : NULL));
         /* The template shows a translated text for a note without an author. */
         if (has_words && !(e->kind == EVENT_NOTE && case_event_is_nobodys(e))) {
-                const Text note = text_is(e->by, "roster")
+                const Text note = text_is(e->by, AUTHOR_ROSTER)
                                           ? person_labels_insert(&p->config->roster, e->note, p->q->arena)
                                           : e->note;
                 json_members(w, J_TEXT("note", note), J_TEXT("commitment", commitment),

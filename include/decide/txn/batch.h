@@ -92,7 +92,8 @@ struct Act {
 static inline void act_by_customer(Act *act)
 {
         act->is_customers = true;
-        act->by = act->door = TEXT("customer");
+        act->by = TEXT(AUTHOR_CUSTOMER);
+        act->door = TEXT("customer");
 }
 
 /* Returns the action's warnings, translated and joined; absent if there is none. */

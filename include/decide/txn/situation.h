@@ -10,7 +10,7 @@ enum { NOTE_QUOTE_CHARACTERS = 200 }; /* the most characters of a customer's mes
 
 static inline bool event_declines_contact(const CaseEvent *e)
 {
-        return text_is(e->by, "survey") && text_is(e->note, NO_CONTACT_NOTE);
+        return text_is(e->by, AUTHOR_SURVEY) && text_is(e->note, NO_CONTACT_NOTE);
 }
 
 #define NOTE_HIDDEN_FROM_TEAM PHRASE("(The note is not shown in this channel. Please ask its author.)")

@@ -22,6 +22,7 @@
 
 #include "base/arena.h"
 #include "base/instant.h"
+#include "roster/author.h"
 #include "rules/field.h"
 #include "rules/policy.h"
 #include "rules/rules.h"
@@ -406,7 +407,7 @@ typedef struct CaseEvent {
         int32_t engine;
         WallTime at; /* when it was recorded: what the ladder goes by */
         WallTime happened_at; /* when the person says it happened; unset: the same */
-        Text by; /* a person's id, or "survey", "clock", "administrator" */
+        Text by; /* A person's ID, or a name from roster/author.h. */
         Text door; /* of an act: over which way it was told, "closedloopctl" */
         Text caller; /* who told it there, as the door knows them: a user of this machine */
         Text key; /* of an act: the same key twice is one act */
@@ -508,7 +509,7 @@ typedef struct CaseEvent {
 /* A close or a reopening that follows from something else: see daemon/decide/cases/postscript.c. */
 static inline bool case_event_is_nobodys(const CaseEvent *event)
 {
-        return text_is(event->by, "survey") || text_is(event->by, "quarantine");
+        return text_is(event->by, AUTHOR_SURVEY) || text_is(event->by, AUTHOR_COOLDOWN);
 }
 
 /* A complaint that staff have entered. */

@@ -24,7 +24,7 @@
 /* Whoever acts is a person of the roster, or the administrator at the machine. */
 static bool by_is_known(const Txn *tx, Text by)
 {
-        return text_is(by, "administrator") || roster_person(&tx->config->roster, by, tx->now) != NULL;
+        return text_is(by, AUTHOR_ADMINISTRATOR) || roster_person(&tx->config->roster, by, tx->now) != NULL;
 }
 
 static CaseEvent act_event(const Txn *tx, const Subject *s, const Act *act)
@@ -276,7 +276,7 @@ static int resolve_claim(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 /* "Not mine" is for who has it; it ends with whoever has the catch-all. */
 static int not_mine(Txn *tx, Subject *s, Act *act, Party *ret)
 {
-        bool is_theirs = text_equal(act->by, s->c.owner) || text_is(act->by, "administrator") ||
+        bool is_theirs = text_equal(act->by, s->c.owner) || text_is(act->by, AUTHOR_ADMINISTRATOR) ||
                          group_has(s->scene.owner.group, act->by);
         if (!is_theirs)
                 return act_refuse(tx->batch, act, "this is not their case: it belongs to " TEXT_F, TEXT_ARG(s->c.owner));
@@ -491,7 +491,7 @@ static bool is_same_act(const Act *act, EventKind kind, const CaseEvent *known)
 {
         const bool is_mail = act->is_customers && act->channel.data; /* what is read from it depends on the case */
         const Text pairs[][2] = {
-                { text_is(act->by, "administrator") ? TEXT_NONE : act->by, known->by },
+                { text_is(act->by, AUTHOR_ADMINISTRATOR) ? TEXT_NONE : act->by, known->by },
                 { act->omits_channel || is_mail ? TEXT_NONE : act->channel, known->channel },
                 { act->omits_result ? TEXT_NONE : act->result, known->result },
                 { text_is(known->note, WORDS_ERASED) || is_mail ? TEXT_NONE : act->note, known->note },

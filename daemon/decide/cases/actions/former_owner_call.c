@@ -50,7 +50,7 @@ int former_owner_call_counts(Txn *tx, const Case *c, Act *act)
                 if (event_reopens_case(&row->event))
                         return 0;
         const CoverWhy why = hand_over->event.cover.why;
-        return (why == COVER_AWAY || why == COVER_BACK) && text_is(hand_over->event.by, "roster");
+        return (why == COVER_AWAY || why == COVER_BACK) && text_is(hand_over->event.by, AUTHOR_ROSTER);
 }
 
 Act former_owner_call_as_note(const Txn *tx, const Act *call)

@@ -89,7 +89,7 @@ int help_may_answer(Txn *tx, const Case *c, const FollowUp *request, Text asker,
 static int event_answers_help_request(Txn *tx, const Case *c, const FollowUp *request, Text asker,
                                       const CaseEvent *event)
 {
-        if (text_is(event->by, "administrator"))
+        if (text_is(event->by, AUTHOR_ADMINISTRATOR))
                 return event->kind == EVENT_NOTE || event->kind == EVENT_ASSIGN;
         return help_may_answer(tx, c, request, asker, event->by);
 }

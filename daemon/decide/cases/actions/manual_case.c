@@ -341,7 +341,7 @@ int case_on_complaint(Txn *tx, Act *act)
 {
         ResponseRow known;
         act_clear(act);
-        if (!text_is(act->by, "administrator") && !roster_person(&tx->config->roster, act->by, tx->now))
+        if (!text_is(act->by, AUTHOR_ADMINISTRATOR) && !roster_person(&tx->config->roster, act->by, tx->now))
                 return act_refuse_stranger(tx, act, act->by);
         int r = complaint_use_current_customer_id(tx, act);
         if (r < 0)

@@ -38,7 +38,7 @@ static const CaseEvent *past_event(const Past *p, int32_t sequence)
 static bool is_of_a_person(const CaseEvent *e)
 {
         return e->kind != EVENT_FLAGGED && e->kind != EVENT_CHANGED && e->kind != EVENT_DUE && e->kind != EVENT_UNDELIVERED &&
-               !case_event_is_customers(e) && !text_is(e->by, "roster") && !text_is(e->by, "policy");
+               !case_event_is_customers(e) && !text_is(e->by, AUTHOR_ROSTER) && !text_is(e->by, AUTHOR_POLICY);
 }
 
 /* The undo that has taken it back; 0: it stands. */
@@ -53,7 +53,7 @@ static int32_t undone_by(const Past *p, int32_t sequence)
 /* Their last one up to there; an administrator's is anybody's. 0: none. */
 static int32_t act_last(const Past *p, const Act *act, int32_t up_to)
 {
-        bool is_anybodys = text_is(act->by, "administrator");
+        bool is_anybodys = text_is(act->by, AUTHOR_ADMINISTRATOR);
         int32_t i = up_to;
         while (i > 0 &&
                !(is_of_a_person(past_event(p, i)) && (is_anybodys || text_equal(past_event(p, i)->by, act->by))))
@@ -76,7 +76,7 @@ static int refuse_undone(const Txn *tx, const Past *p, Act *act, int32_t number)
 /* *ret 0: refused. */
 static int act_choose(const Txn *tx, const Past *p, Act *act, int32_t *ret)
 {
-        bool is_administrator = text_is(act->by, "administrator");
+        bool is_administrator = text_is(act->by, AUTHOR_ADMINISTRATOR);
         int64_t number = act->event > 0 ? act->event : act_last(p, act, p->count);
         *ret = 0;
         if (number == 0)
@@ -112,7 +112,7 @@ static int act_choose(const Txn *tx, const Past *p, Act *act, int32_t *ret)
 static bool is_left_out(const Past *p, int32_t sequence, int32_t undone)
 {
         const CaseEvent *e = past_event(p, sequence);
-        bool has_followed = (e->kind == EVENT_DUE && !e->reschedules) || e->kind == EVENT_UNDO || text_is(e->by, "roster");
+        bool has_followed = (e->kind == EVENT_DUE && !e->reschedules) || e->kind == EVENT_UNDO || text_is(e->by, AUTHOR_ROSTER);
         return sequence == undone || undone_by(p, sequence) > undone || (sequence > undone && has_followed);
 }
 

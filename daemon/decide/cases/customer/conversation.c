@@ -326,7 +326,7 @@ static const Delivery *unrecorded_undelivered_message_find(const CustomerHistory
 
 static int undelivered_record(Txn *tx, Subject *s, const CustomerHistory *h, const Delivery *row)
 {
-        CaseEvent event = { EVENT_UNDELIVERED, CASE_ENGINE, tx->now, .by = TEXT("clock"),
+        CaseEvent event = { EVENT_UNDELIVERED, CASE_ENGINE, tx->now, .by = TEXT(AUTHOR_CLOCK),
                             .keeps = delivery_staff_message_event(row) };
         CaseOutcome outcome;
         const EventRow *first;

@@ -167,7 +167,7 @@ static int event_erase(const Txn *tx, Erasing *e, const Case *c, EventRow *row)
 {
         CaseEvent *event = &row->event;
         Text cause = config_cause(tx->config, event->cause);
-        bool is_ours = event->kind == EVENT_DUE || text_is(event->by, "roster");
+        bool is_ours = event->kind == EVENT_DUE || text_is(event->by, AUTHOR_ROSTER);
         bool has_note = event->note.data && !is_ours && is_taken(e, event->at);
         if (e->erasure == ERASURE_PERSON) {
                 case_event_erase(event, tx->arena);

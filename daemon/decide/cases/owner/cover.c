@@ -127,7 +127,7 @@ static int leavers_follow_ups_reassign(Txn *tx, const Case *listed)
                 return r;
         r = case_alert_state(tx, &s.c, &alert, &told_at);
         CaseEvent event = ladder_due(&s.scene, &s.c, alert, told_at, tx->arena);
-        event.by = TEXT("roster");
+        event.by = TEXT(AUTHOR_ROSTER);
         for (size_t i = 0; i < s.c.follow_ups.count; i++) {
                 const FollowUp *f = &s.c.follow_ups.items[i];
                 if (!follow_up_is_orphaned(tx, f))

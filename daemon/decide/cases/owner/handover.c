@@ -111,7 +111,7 @@ static int leaver_tell(Txn *tx, Text id)
 
 int case_hand_over(Txn *tx, Subject *s, bool *ret_is_done)
 {
-        CaseEvent event = { .kind = EVENT_ASSIGN, .engine = CASE_ENGINE, .at = tx->now, .by = TEXT("roster") };
+        CaseEvent event = { .kind = EVENT_ASSIGN, .engine = CASE_ENGINE, .at = tx->now, .by = TEXT(AUTHOR_ROSTER) };
         Party next;
         *ret_is_done = false;
         int r = handover_resolve(tx, s, &event, &next);

@@ -4,7 +4,7 @@
 
 static int case_reassign_to_routed_owner(Txn *tx, Subject *s, Party next)
 {
-        CaseEvent event = { .kind = EVENT_ASSIGN, .engine = CASE_ENGINE, .at = tx->now, .by = TEXT("policy") };
+        CaseEvent event = { .kind = EVENT_ASSIGN, .engine = CASE_ENGINE, .at = tx->now, .by = TEXT(AUTHOR_POLICY) };
         CaseOutcome outcome;
         event.choice = arena_textf(tx->arena, "rerouted at severity %s", severity_text(s->c.severity));
         const int r = owner_choose_member(tx, s, &next, &event);
@@ -40,7 +40,7 @@ static int informed_recipients_alert(Txn *tx, Subject *s, const Routed *routed)
                 if (plan.items[i].why == RECIPIENT_INFORM && plan.items[i].message == MESSAGE_ALERT &&
                     !step_is_planned(&s->c, &plan.items[i]))
                         alerts.items[alerts.count++] = plan.items[i];
-        return alerts.count > 0 ? case_apply_due(tx, s, TEXT("survey"), TEXT_NONE, alerts) : 0;
+        return alerts.count > 0 ? case_apply_due(tx, s, TEXT(AUTHOR_SURVEY), TEXT_NONE, alerts) : 0;
 }
 
 bool severity_changes_owner(const Txn *tx, const Case *c, Response *r, Severity before, const Routed *routed)

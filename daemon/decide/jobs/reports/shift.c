@@ -80,7 +80,7 @@ static int case_open(Txn *tx, Party leader, Text name, const Chart *chart, Shift
         Subject s = { .memory = arena_new(4096), .policy = &tx->config->policies[0] }; /* of which nothing applies */
         CaseEvent event = {
                 .kind = EVENT_FLAGGED,
-                .by = TEXT("survey"),
+                .by = TEXT(AUTHOR_SURVEY),
                 .case_id = id_of_case(tx->now, TEXT("unit"), name),
                 .mode = MODE_UNIT,
                 .unit = shift->unit,
@@ -156,7 +156,7 @@ static int unit_case_hand_over(Txn *tx, int64_t number)
         int r = subject_load(tx, number, false, &s);
         if (r < 0)
                 return r;
-        r = leader_give(tx, &s, unit_leader(tx, s.c.unit), &(CaseEvent){ .kind = EVENT_ASSIGN, .by = TEXT("roster") });
+        r = leader_give(tx, &s, unit_leader(tx, s.c.unit), &(CaseEvent){ .kind = EVENT_ASSIGN, .by = TEXT(AUTHOR_ROSTER) });
         subject_done(&s);
         return r;
 }

@@ -102,7 +102,7 @@ int sync_on_event(Txn *tx, const Case *before, const CaseEvent *event, const Cas
 {
         /* An erasure at the customer's request is always sent, since an escalation step may have given the system
          * the case. */
-        const bool has_expired = event->kind == EVENT_FORGET && text_is(event->by, "clock");
+        const bool has_expired = event->kind == EVENT_FORGET && text_is(event->by, AUTHOR_CLOCK);
         if (c->is_drill || !event_needs_sync(before, event, c))
                 return 0;
         const int may_add = has_expired ? retention_erasure_may_create_crm_record(tx, c) : sync_takes(c);

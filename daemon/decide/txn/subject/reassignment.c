@@ -75,7 +75,7 @@ int reassignment_is_bulk(Txn *tx, const Case *c, const Delivery *row)
         const int r = reassignment_find(tx, c, row, &event);
         if (r <= 0)
                 return r;
-        return text_starts(event->choice, TEXT(CHOICE_BULK)) || (text_is(event->by, "roster") && is_read_by_person);
+        return text_starts(event->choice, TEXT(CHOICE_BULK)) || (text_is(event->by, AUTHOR_ROSTER) && is_read_by_person);
 }
 
 static bool channel_may_show_notes(const Txn *tx, const Delivery *row)
@@ -147,7 +147,7 @@ int reassignment_describe(Txn *tx, Subject *s, const Case *c, const Delivery *ro
         if (note.data && !channel_may_show_notes(tx, row))
                 note = text_from(phrase(language, NOTE_HIDDEN_FROM_TEAM));
         const Text who = sender ? sender->name : text_from(phrase(language, PHRASE("an administrator")));
-        const char *words = text_is(event->by, "policy")
+        const char *words = text_is(event->by, AUTHOR_POLICY)
                                     ? PHRASE("Reassigned to you because the customer is still waiting.")
                             : note.data ? PHRASE("Reassigned to you by %who%: %what%")
                                         : PHRASE("Reassigned to you by %who%.");
