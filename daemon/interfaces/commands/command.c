@@ -59,7 +59,8 @@ static bool actor_default_and_authorize(Request *q, const Roster *roster)
                 return access_decide(&q->principal, OPERATION_RECORD_ABSENCE, &(Case){ .owner = *actor }) !=
                                ACCESS_NONE ||
                        request_fail(q, ERROR_FORBIDDEN, "permission denied");
-        if (!principal_may_act_as(&q->principal, text_trim(*actor).len > 0 ? text_trim(*actor) : TEXT(AUTHOR_ADMINISTRATOR)))
+        if (!principal_may_act_as(&q->principal,
+                                  text_trim(*actor).len > 0 ? text_trim(*actor) : TEXT(AUTHOR_ADMINISTRATOR)))
                 return q->principal.person.data
                                ? request_fail(q, ERROR_FORBIDDEN, "this token belongs to another person")
                                : request_fail(q, ERROR_USAGE, "--by is required: give the person's ID from people.csv");

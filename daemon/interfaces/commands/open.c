@@ -68,7 +68,8 @@ static bool open_action_submit(Request *q, Act act)
 
 bool command_review_open(Request *q, const ReviewOpenArgs *a)
 {
-        return open_action_submit(q, (Act){ .review = a->number, .by = a->by.len > 0 ? a->by : TEXT(AUTHOR_ADMINISTRATOR) });
+        return open_action_submit(
+                q, (Act){ .review = a->number, .by = a->by.len > 0 ? a->by : TEXT(AUTHOR_ADMINISTRATOR) });
 }
 
 bool command_open(Request *q, const OpenArgs *a)

@@ -149,7 +149,7 @@ static void catch_all_check(Loader *l, const Setting *setting, Route *route)
                 l->config->absent_catch_all = id;
                 route->owner = substitute;
         }
-        const char *fault = has_row                    ? "is not active today according to the dates in people.csv"
+        const char *fault = has_row                    ? "is not active today according to people.csv"
                             : roster_group(roster, id) ? "has no active members"
                                                        : "is not in people.csv or groups.csv";
         if (substitute.data)

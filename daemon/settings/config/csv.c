@@ -33,7 +33,7 @@ typedef struct CsvReader {
 static bool is_heading(const void *userdata, Text cell)
 {
         const CsvReader *c = userdata;
-        for (size_t i = 0; i < c->layout->column_count && !c->layout->columns[i].is_advisory; i++) {
+        for (size_t i = 0; i < c->layout->column_count && !c->layout->columns[i].takes_all_headings; i++) {
                 const CsvColumn *column = &c->layout->columns[i];
                 if (csv_heading_equal(cell, text_from(column->name)))
                         return true;
@@ -88,7 +88,7 @@ static bool heading_take(CsvReader *c, const CsvColumn *column, Text heading, Co
                 c->is_taken[i] = true;
                 found++;
         }
-        if (found > 1 && !column->is_advisory)
+        if (found > 1 && !column->takes_all_headings)
                 csv_error(c, "column %s appears twice", report_quote(c->report->arena, heading));
         return found > 0;
 }
@@ -105,11 +105,11 @@ static void column_place(CsvReader *c, const CsvColumn *column, ColumnPlaces *pl
                                        "columns.%s.%s: the file has no heading %s", c->layout->name, column->name,
                                        report_quote(c->report->arena, item->text));
         }
-        if (places->count > 0 || (heading_take(c, column, text_from(column->name), places) && !column->is_advisory) ||
+        if (places->count > 0 || (heading_take(c, column, text_from(column->name), places) && !column->takes_all_headings) ||
             mapped)
                 return;
         for (Text rest = text_from(column->aliases), alias; text_split(&rest, '|', &alias);)
-                if (heading_take(c, column, alias, places) && !column->is_advisory)
+                if (heading_take(c, column, alias, places) && !column->takes_all_headings)
                         return;
 }
 
@@ -261,8 +261,9 @@ static Text cell_of(const CsvReader *c, size_t column)
         for (size_t i = 0; i < places->count; i++) {
                 Text part = places->at[i] < c->scan.count ? c->scan.cells[places->at[i]] : TEXT_NONE;
                 const bool is_range = c->layout->columns[column].takes_bounds && places->count == 2 && are_bounds(cell, part);
+                const Text separator = c->layout->columns[column].takes_all_headings ? TEXT(" | ") : TEXT(" ");
                 if (part.len > 0 && (c->layout->columns[column].is_required || !text_means_null(part)))
-                        cell = cell.len > 0 ? arena_join(c->arena, cell, is_range ? TEXT("-") : TEXT(" "), part) : part;
+                        cell = cell.len > 0 ? arena_join(c->arena, cell, is_range ? TEXT("-") : separator, part) : part;
         }
         return cell;
 }
@@ -380,7 +381,7 @@ int csv_read(Arena *arena, Text file, Text content, const CsvLayout *layout, con
                 return -EINVAL;
         if (csv_configured_date_order(options) != DATE_ORDER_UNKNOWN)
                 table.date_order = csv_configured_date_order(options);
-        table_drop_repeats(report->arena, &table, layout->column_count - layout->columns[layout->column_count - 1].is_advisory);
+        table_drop_repeats(report->arena, &table, layout->column_count);
         *ret = table;
         return 0;
 }

@@ -201,6 +201,14 @@ static size_t edition_bytes(const Loader *l)
         return bytes;
 }
 
+static bool has_inactive_person(const Loader *l)
+{
+        for (size_t i = 0; i < l->config->roster.person_count; i++)
+                if (l->person_rows[i].is_inactive)
+                        return true;
+        return false;
+}
+
 static void edition_make(Loader *l)
 {
         Buffer b = buffer_in(l->arena);
@@ -217,6 +225,8 @@ static void edition_make(Loader *l)
                 if (!is_of_tree && !text_ends(file->name, TEXT("/")))
                         l->mark += text_hash(text_from_offset(buffer_text(&b), start));
         }
+        /* The stored edition may have the same files but other people: see known_people_ignore_status(). */
+        l->mark += has_inactive_person(l) ? text_hash(TEXT("inactive")) : 0;
         l->config->edition =
                 (Edition){ arena_textf(l->arena, "%012llx", (unsigned long long)((l->mark ^ l->mark << 48) >> 16)),
                            buffer_text(&b) };

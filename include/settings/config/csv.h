@@ -13,8 +13,7 @@ typedef struct CsvColumn {
         bool is_required;     /* has to be in the header */
         const char *sentence; /* for the manual */
         const char *aliases;  /* other headings, best first, separated by '|' */
-        bool is_advisory;     /* only for warnings, so never an error: all its headings are joined, and it may differ
-                               * between duplicate rows. Must be the last column. */
+        bool takes_all_headings; /* the cells under all its headings are joined with " | ". Must be the last column. */
         bool takes_bounds;    /* two headings with ascending codes of equal length are joined as a range */
 } CsvColumn;
 

@@ -16,15 +16,22 @@ typedef struct KnownPerson {
         int64_t first_day, last_day;
         int64_t dropped_day;  /* The day on which their row disappeared from the file; 0 if it has not. */
         const JsonValue *row; /* cells by column name */
+        bool is_inactive;     /* See RosterRow. */
 
         /* These members are working state during one load. */
         bool has_row_today;
         const Person *match;
 } KnownPerson;
 
+/* Returns true if release 0.8.0 or an earlier one wrote the record. Those accepted people whatever their status. */
+bool known_people_record_is_old(Text record);
+
 /* Loads the record of the previous load. Call this function and the following ones in the order of their
  * declarations. */
 void known_people_load(Loader *l, const CsvColumn *columns);
+/* Returns true if this load reads tables again that were accepted with an old record. They must give the same people
+ * as they did then, so that the upgrade is compared with them like any other change, and waits if it is large. */
+bool known_people_ignore_status(const Loader *l);
 /* Finds the known person to whom the row belongs, by email address or ID. If `raw` has the cells of a malformed row,
  * the ID is tried first and then every cell as an address. Returns NULL if the person was not in the previous file. */
 KnownPerson *known_person_of_row(const RosterRow *row, TextList raw);

@@ -40,6 +40,7 @@ typedef struct RosterRow {
         WallTime *from, *until;      /* the same in the zone of whom it is about, where it is kept */
         const char *fault;           /* why it cannot be used; NULL: it can */
         Text written_id;             /* if a later row has given the person another ID */
+        bool is_inactive;            /* The person has left according to their status, so the row is never in force. */
 } RosterRow;
 
 /* All zeros: to run the service. */

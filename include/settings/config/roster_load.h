@@ -57,9 +57,6 @@ size_t rows_separate(RosterRow *rows, size_t count);
 
 void roster_check_managers(Loader *l); /* Warns of cycles in the chain of managers. */
 
-/* Warns if the status says that the person has left, but the row has no last day. */
-void roster_check_status(const RosterRow *row, const Person *person, Text status);
-
 typedef struct ZoneCheck {
         Countries countries;
         size_t warnings;

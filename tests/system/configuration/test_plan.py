@@ -134,5 +134,5 @@ def test_the_last_day_of_the_catch_all_is_announced_and_stops_nothing(env: Env):
     daemon.start()
     eventually(lambda: daemon.ctl("cases")[0]["owner"] == "ines", "his manager has the case")
     assert "catch_all_left" in [trouble["problem"] for trouble in daemon.ctl("status")["troubles"]]
-    assert 'is not active today according to the dates in people.csv ("ines" gets its cases)' in ctl(env, "reload")
+    assert 'is not active today according to people.csv ("ines" gets its cases)' in ctl(env, "reload")
     assert daemon.stop() == 0

@@ -121,13 +121,3 @@ def test_a_countrys_name_selects_its_calendar_unless_one_has_that_name(env: Env)
     configured(env, {"holidays/uk.ics": (BASE / "holidays.ics").read_bytes()})
     found = warnings(env, "country", "Germany", "UK", "Atlantis", "España")
     assert {name: re.search(r"holidays/(\w+)", text)[1] for name, text in found.items()} == {"ana": "de", "eva": "atlantis", "joe": "es"}
-
-
-def test_leavers_without_a_last_day_are_named(env: Env) -> None:
-    for heading in "Status", "EMPLOYMENT STATUS", "Active":
-        found = warnings(env, f"{heading},until", "Terminated,", "INACTIVE (left),", "Terminated,2039-01-31", "Active,")
-        assert list(found) == ["ana", "ben"] and '"Terminated"' in found["ana"], found
-    assert list(warnings(env, "Status,Status,Employee Status", "Full-time,,No", "Single,On leave,Active")) == ["ana"]
-    twice = "id,email,manager,status\n" + "".join(f"{name},{name}@example.com,{boss},{status}\n" for status in ("Active", "Primary")
-                                                  for name, boss in (("ana", "joe"), ("ben", "joe"), ("eva", "joe"), ("joe", "eva")))
-    assert checked(env, {"people.csv": twice}).returncode == 0

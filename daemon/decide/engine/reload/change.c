@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "change_details.h"
+#include "config/known_people.h"
 #include "config/team_channel.h"
 #include "engine/in_force.h"
 #include "store/people.h"
@@ -242,11 +243,12 @@ static int change_find(const Config *before, const Config *next, Store *store, c
 static Config config_before(const Config *next, const InForce *files, WallTime now, Arena *arena)
 {
         Config before = *next;
-        bool is_same = true;
+        const Text record = files->known_people.data ? files->known_people : TEXT("[]");
+        bool is_same = !known_people_record_is_old(record);
         for (ListId i = 0; i < LIST_MAX; i++)
                 is_same &= text_equal(files->lists[i], next->lists[i]);
         if (!is_same && (files->lists[LIST_PEOPLE].data || files->known_people.data))
-                before.roster = config_roster_read(next, files->lists, before.known_people = files->known_people, now, arena);
+                before.roster = config_roster_read(next, files->lists, before.known_people = record, now, arena);
         return before;
 }
 

@@ -75,7 +75,8 @@ int reassignment_is_bulk(Txn *tx, const Case *c, const Delivery *row)
         const int r = reassignment_find(tx, c, row, &event);
         if (r <= 0)
                 return r;
-        return text_starts(event->choice, TEXT(CHOICE_BULK)) || (text_is(event->by, AUTHOR_ROSTER) && is_read_by_person);
+        return text_starts(event->choice, TEXT(CHOICE_BULK)) ||
+               (text_is(event->by, AUTHOR_ROSTER) && is_read_by_person);
 }
 
 static bool channel_may_show_notes(const Txn *tx, const Delivery *row)

@@ -11,6 +11,8 @@ enum {
         RETURN_DAYS_MAX = 31, /* After a longer gap, an email address may belong to a namesake. */
 };
 
+#define INACTIVE_KEY "is_inactive"
+
 typedef struct KnownPeople {
         const CsvColumn *columns;
         int64_t today;
@@ -19,6 +21,7 @@ typedef struct KnownPeople {
         NameIndex *keys;
         /* Maps from email address to ID. named_addresses includes the name in its keys, for shared mailboxes. */
         NameIndex *addresses, *named_addresses;
+        bool ignores_status;
 } KnownPeople;
 
 /* ---- the previous record ---------------------------------------------------------------------------------------- */
@@ -52,7 +55,8 @@ static KnownPerson entry_read(const JsonValue *o, Arena *arena)
                               member_day_number(o, "first_day"),
                               member_day_number(o, "last_day"),
                               member_day_number(o, "dropped_day"),
-                              json_get(o, TEXT("row")) };
+                              json_get(o, TEXT("row")),
+                              json_is_true(json_get(o, TEXT(INACTIVE_KEY))) };
 }
 
 static int entry_order(const void *left, const void *right)
@@ -69,6 +73,22 @@ static Text address_and_name_key(Arena *arena, Text email, Text name)
 static bool is_present_or_recently_dropped(const KnownPeople *known, const KnownPerson *k)
 {
         return k->id.data && (k->dropped_day == 0 || known->today - k->dropped_day <= RETURN_DAYS_MAX);
+}
+
+static bool entry_has_left(const KnownPeople *known, const KnownPerson *k)
+{
+        return k->dropped_day > 0 || k->last_day < known->today || k->is_inactive;
+}
+
+bool known_people_record_is_old(Text record)
+{
+        const Text key = TEXT("\"" INACTIVE_KEY "\":");
+        return record.len == 0 || !memmem(record.data, record.len, key.data, key.len);
+}
+
+bool known_people_ignore_status(const Loader *l)
+{
+        return l->known->ignores_status;
 }
 
 void known_people_load(Loader *l, const CsvColumn *columns)
@@ -90,6 +110,8 @@ void known_people_load(Loader *l, const CsvColumn *columns)
                                 name_index_new(arena),
                                 name_index_new(arena),
                                 name_index_new(arena) };
+        const bool reads_accepted_tables = l->purpose.own || (l->lists && l->purpose.known_people.data);
+        known->ignores_status = reads_accepted_tables && known_people_record_is_old(text);
         for (JsonWalk walk = json_walk(list); json_next(&walk);) {
                 const KnownPerson k = entry_read(walk.value, arena);
                 if (!k.key.data)
@@ -98,9 +120,9 @@ void known_people_load(Loader *l, const CsvColumn *columns)
                 name_index_add(known->keys, k.key, k.key);
                 if (!is_present_or_recently_dropped(known, &k))
                         continue;
-                const int rank = k.dropped_day > 0 || k.last_day < known->today ? EMPLOYMENT_PAST
-                                 : k.first_day > known->today                   ? EMPLOYMENT_FUTURE
-                                                                                : EMPLOYMENT_CURRENT;
+                const int rank = entry_has_left(known, &k)    ? EMPLOYMENT_PAST
+                                 : k.first_day > known->today ? EMPLOYMENT_FUTURE
+                                                              : EMPLOYMENT_CURRENT;
                 name_index_add(known->addresses, k.email, k.id);
                 name_index_add_ranked(known->named_addresses, address_and_name_key(arena, k.email, k.name), k.id, rank);
         }
@@ -232,6 +254,7 @@ static void row_fill_from_record(RosterRow *row, KnownPerson *k)
         row->id = cells[PERSON_ID] = arena_text(l->arena, k->id);
         row->first_day = k->first_day;
         row->last_day = k->last_day;
+        row->is_inactive = k->is_inactive;
 }
 
 bool known_row_restore(RosterRow *row, TextList raw)
@@ -344,8 +367,7 @@ static KnownPerson *unmatched_entry_find(const Loader *l, const Person *p, Match
         if (basis == SAME_ID_AND_ADDRESS)
                 return p->email.len > 0 && names_match(k->email, p->email) ? k : NULL;
         /* A leaver's links must not work again for a joiner of a similar name. */
-        const bool has_left = k->dropped_day > 0 || k->last_day < l->known->today;
-        if (has_left && p->until.us > l->now.us && !names_agree(l->scratch, k->name, p->name))
+        if (entry_has_left(l->known, k) && p->until.us > l->now.us && !names_agree(l->scratch, k->name, p->name))
                 return NULL;
         const bool has_no_address = text_is_empty(k->email) && text_is_empty(p->email);
         return basis == SAME_ADDRESS || has_no_address || names_may_be_same_person(l->scratch, k->name, p->name) ? k
@@ -455,6 +477,8 @@ static void person_write(const Loader *l, const Person *p, JsonWriter *w)
         const RosterRow *row = &l->person_rows[p - l->config->roster.persons];
         entry_write_open(w, &(KnownPerson){ p->key, p->id, p->name, p->email, p->manager, p->director, p->former_ids,
                                             row->first_day, row->last_day });
+        if (!l->known->ignores_status)
+                json_field_bool(w, INACTIVE_KEY, row->is_inactive);
         json_field_open(w, "row", '{');
         for (size_t i = PERSON_ID + 1; i < PERSON_COLUMNS; i++)
                 if (row->cells[i].data)

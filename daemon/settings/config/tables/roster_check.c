@@ -1,38 +1,10 @@
 /* roster_check.c - warns about rows of people.csv that are valid but probably wrong. The checks correct nothing: a
- * guessed time zone would shift everyone's alerts, and a guessed leaver could leave cases without an owner. */
+ * guessed time zone would shift everyone's alerts. */
 #include "config/roster_load.h"
-#include "values/spelling.h"
 
 enum {
         ZONE_WARNINGS_MAX = 20
 };
-
-static bool status_is_inactive(Text status)
-{
-        static const char WORDS[] =
-                "terminated|inactive|left|leaver|former|resigned|retired|separated|dismissed|deceased|"
-                "withdrawn|disabled|deactivated|offboarded|exited|not|no|n|false|"
-                "ausgeschieden|ausgetreten|inaktiv|gekundigt|nein|baja|inactivo|inactiva|inactif|"
-                "sorti|inativo|inativa|desligado|desligada|demitido|demitida";
-        if (text_is(status, "0"))
-                return true;
-        while (status.len > 0) {
-                const Text word = spelling_word(status);
-                if (word.len > 0 && spelling_is_one_of(word, WORDS))
-                        return true;
-                status = text_from_offset(status, word.len);
-                if (status.len > 0)
-                        (void)text_next(&status);
-        }
-        return false;
-}
-
-void roster_check_status(const RosterRow *row, const Person *person, Text status)
-{
-        if (person->until.us == WALL_NEVER.us && status_is_inactive(status))
-                row_fault(row, "status is %s, but they still get cases and alerts; set until or delete the row",
-                          quoted(row->l, status));
-}
 
 void roster_check_managers(Loader *l)
 {

@@ -13,6 +13,7 @@
 #include "files/file.h"
 #include "config/known_people.h"
 #include "config/roster_load.h"
+#include "roster/employment_status.h"
 #include "text/name_index.h"
 #include "values/spelling.h"
 
@@ -52,11 +53,11 @@ static const CsvColumn PERSON_CSV[PERSON_COLUMNS] = {
                              "holiday calendar that replaces the unit's; de or Germany selects holidays/de.ics" },
         [PERSON_HOLIDAYS] = { "holidays", false, "additional .ics files of days off" },
         [PERSON_CHAT_NAME] = { "chat_name", false, "username or ID in the chat service, for mentions and for Mattermost's direct messages" },
-        [PERSON_STATUS] = { "status", false, "a value such as Terminated causes a warning unless until is set",
-                            "employment status|employee status|worker status|account status|active status|active|is "
-                            "active|"
-                            "enabled|account enabled",
-                            .is_advisory = true },
+        [PERSON_STATUS] = { "status", false, "a value such as Terminated, Inactive or No means that the person has left, unless until is set",
+                            "employment status|employee status|worker status|account status|active status|active|"
+                            "is active|enabled|account enabled|mitarbeiterstatus|beschäftigungsstatus|aktiv|estado|"
+                            "situación|activo|statut|actif|situação|ativo|الحالة",
+                            .takes_all_headings = true },
 };
 
 enum {
@@ -327,6 +328,14 @@ static const char *shift_fault(const RosterRow *row, TextList raw, DateOrder ord
         return is_shifted ? "the cells are in the wrong columns; put quotes around cells that contain the separator" : NULL;
 }
 
+/* A last day takes precedence over the status, because HR systems change the status when notice is given. */
+static bool row_is_inactive(const RosterRow *row)
+{
+        if (row->last_day != DAY_MAX || known_people_ignore_status(row->l))
+                return false;
+        return employment_status_is_inactive(row->cells[PERSON_STATUS]);
+}
+
 /* The usable rows, sorted. In place of an unusable row of a known person stands their previous one. */
 static size_t rows_take(Loader *l, ListId list, Text file, const CsvTable *table, RosterRow *rows)
 {
@@ -343,8 +352,10 @@ static size_t rows_take(Loader *l, ListId list, Text file, const CsvTable *table
                         faulty[i] = memcpy(arena_new_of(l->scratch, RosterRow), row, sizeof(*row));
                         continue;
                 }
-                if (list == LIST_PEOPLE)
+                if (list == LIST_PEOPLE) {
+                        row->is_inactive = row_is_inactive(row);
                         known_person_see(row);
+                }
                 count++;
         }
         for (size_t i = 0; i < table->count; i++) {
@@ -720,7 +731,6 @@ static Person person_read(const RosterRow *row, Text country)
 static void person_check(const RosterRow *row, const Person *p, ZoneCheck *check)
 {
         const Text *cells = row->cells;
-        roster_check_status(row, p, cells[PERSON_STATUS]);
         if (wall_before(row->l->now, p->until))
                 roster_check_zone(check, row,
                                   &(ZoneUse){ &p->hours, p->zone, config_unit(row->l->config, p->unit),
@@ -738,8 +748,11 @@ static Person *persons_load(Loader *l, ZoneCheck *check)
                 persons[i] = person_read(&rows[i], cell_country(&rows[i], &check->countries, calendars));
                 row_place(rows, i, persons[i].zone, &persons[i].from, &persons[i].until);
         }
-        for (size_t i = 0; i < count; i++)
+        for (size_t i = 0; i < count; i++) {
+                if (rows[i].is_inactive) /* The day on which they left is unknown, as for a deleted row. */
+                        persons[i].until = persons[i].from;
                 person_check(&rows[i], &persons[i], check);
+        }
         l->person_rows = rows;
         l->config->roster.persons = persons;
         l->config->roster.person_count = count;

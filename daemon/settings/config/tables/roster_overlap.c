@@ -39,6 +39,27 @@ static void same_start_conflict_resolve(RosterRow *kept, const RosterRow *row)
                 *kept = *row;
 }
 
+static bool rows_differ_only_in_status(const RosterRow *a, const RosterRow *b)
+{
+        for (size_t i = 0; i < PERSON_COLUMNS; i++)
+                if (i != PERSON_STATUS && !text_equal(a->cells[i], b->cells[i]))
+                        return false;
+        return true;
+}
+
+/* An export may have a row for each of a person's jobs. An active row then replaces an inactive one that does not begin
+ * later. Returns false if the statuses do not decide, and otherwise leaves the winner in *kept. */
+static bool status_conflict_resolve(RosterRow *kept, const RosterRow *row)
+{
+        if (row->list != LIST_PEOPLE)
+                return false;
+        if (kept->is_inactive) {
+                *kept = *row;
+                return true;
+        }
+        return row->first_day == kept->first_day && (row->is_inactive || rows_differ_only_in_status(kept, row));
+}
+
 size_t rows_separate(RosterRow *rows, size_t count)
 {
         size_t kept = MIN_OF(count, (size_t)1);
@@ -47,6 +68,8 @@ size_t rows_separate(RosterRow *rows, size_t count)
                 const RosterRow *row = &rows[i];
                 if (!text_equal(last->id, row->id) || row->first_day > last->last_day) {
                         rows[kept++] = *row;
+                } else if (status_conflict_resolve(last, row)) {
+                        continue;
                 } else if (row->first_day == last->first_day) {
                         same_start_conflict_resolve(last, row);
                 } else if (row->last_day < last->last_day) {
