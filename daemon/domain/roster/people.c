@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "roster/author.h"
 #include "text/name_index.h"
 
 typedef struct RosterNames {
@@ -117,6 +118,16 @@ static int key_order(const void *left, const void *right)
         return text_compare(person_key(*(const Person *const *)left), person_key(*(const Person *const *)right));
 }
 
+/* Settings and other tables name a person or group by the reserved ID that their own table has. */
+static void reserved_ids_index(const Roster *roster, NameIndex *former_ids)
+{
+        for (size_t i = 0; i < RESERVED_ID_COUNT; i++) {
+                const Text id = text_from(RESERVED_IDS[i].replacement);
+                if (roster_person_last(roster, id, WALL_NEVER) || roster_group(roster, id))
+                        name_index_add(former_ids, text_from(RESERVED_IDS[i].author), id);
+        }
+}
+
 void roster_index_people(Roster *roster, WallTime now, Arena *arena)
 {
         RosterNames *names = arena_new_of(arena, RosterNames);
@@ -136,6 +147,7 @@ void roster_index_people(Roster *roster, WallTime now, Arena *arena)
         qsort(names->by_key, roster->person_count, sizeof(const Person *), key_order);
         for (size_t i = 0; i < roster->group_count; i++)
                 name_index_add(names->ids, roster->groups[i].id, roster->groups[i].id);
+        reserved_ids_index(roster, names->former_ids);
         roster->names = names;
 }
 

@@ -37,10 +37,19 @@ static void case_access_check(Request *q, Session *session, WallTime now UNUSED)
         (void)store_answered(q, session, r);
 }
 
+/* "--by administrator" never means a person, although a directory export may have one of that name. */
+static bool names_the_administrator(const Request *q, const Parameter *p)
+{
+        return p->type == PARAMETER_ACTOR && q->command->operation != OPERATION_RECORD_ABSENCE &&
+               text_is(*(const Text *)arguments_value(q, p), AUTHOR_ADMINISTRATOR);
+}
+
 static void argument_names_canonicalize(const Request *q, const Roster *roster)
 {
         for (const Parameter *p = q->command->parameters; p->member; p++) {
                 Text *value = arguments_value(q, p);
+                if (names_the_administrator(q, p))
+                        continue;
                 if (p->type == PARAMETER_UNIT)
                         *value = arena_text(q->arena, roster_canonical_unit(roster, *value));
                 else if (p->type == PARAMETER_PERSON || p->type == PARAMETER_ACTOR || p->type == PARAMETER_VIEWER)

@@ -65,9 +65,21 @@ static void case_rename(Renaming *x, Case *c)
         }
 }
 
-static void event_rename(Renaming *x, CaseEvent *e, Arena *arena)
+/* Up to 0.8.0, a person could have the ID of one of the system's authors. An event is then taken for the person's if
+ * it was entered on a page, or while they owned the case. The system's own events have no interface. */
+static bool author_is_person(const CaseEvent *e, Text owner)
 {
-        Text *const ids[] = { &e->by, &e->owner, &e->cover.of, &e->keeper, &e->missed_by };
+        if (!id_is_reserved(e->by))
+                return true;
+        return text_is(e->door, "page") || (e->door.data && text_equal(e->by, owner));
+}
+
+/* `owner` is the case's owner after the event, with their previous ID. */
+static void event_rename(Renaming *x, CaseEvent *e, Text owner, Arena *arena)
+{
+        Text *const ids[] = { &e->owner, &e->cover.of, &e->keeper, &e->missed_by };
+        if (author_is_person(e, owner))
+                id_rename(x, &e->by);
         for (size_t i = 0; i < COUNT_OF(ids); i++)
                 id_rename(x, ids[i]);
         steps_rename(x, e->steps);
@@ -144,9 +156,12 @@ static int stored_case_rename(Renaming *x, int64_t number, Arena *arena)
         const int count = store_events(x->store, number, PAGE_ALL, arena, &events);
         if (count < 0)
                 return count;
-        for (int i = 0; i < count; i++) {
+        Text owner = TEXT_NONE;
+        for (int i = count - 1; i >= 0; i--) { /* The oldest event is the last. */
                 x->has_changed = false;
-                event_rename(x, &events[i].event, arena);
+                if (events[i].event.owner.data)
+                        owner = events[i].event.owner;
+                event_rename(x, &events[i].event, owner, arena);
                 r = x->has_changed ? store_event_rewrite(x->store, &events[i]) : 0;
                 if (r < 0)
                         return r;

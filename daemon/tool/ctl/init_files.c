@@ -14,6 +14,7 @@
 #include "config/syntax.h"
 #include "control/peer.h"
 #include "files/file.h"
+#include "roster/author.h"
 #include "setup/source_plan.h"
 
 enum {
@@ -56,13 +57,14 @@ const char *init_channel_name(const InitAnswers *a)
  * valid ID. */
 static Text person_id_from_mailbox(Arena *arena, Text mailbox, Text otherwise)
 {
-        static const char *const reserved[] = { "owner",     "manager",       "director",  "delegate", "inform",
-                                                "territory", "administrator", "team-lead", "none",     "null" };
+        static const char *const reserved[] = { "owner",     "manager",   "director", "delegate", "inform",
+                                                "territory", "team-lead", "none",     "null" };
         Text name, address, local;
         must(mailbox_parse(mailbox, &name, &address));
         (void)text_split(&address, '@', &local);
         local = arena_lower(arena, local);
-        return text_is_word(local, "._-") && !text_is_one_of(local, reserved) ? local : otherwise;
+        const bool is_reserved = text_is_one_of(local, reserved) || id_is_reserved(local);
+        return text_is_word(local, "._-") && !is_reserved ? local : otherwise;
 }
 
 Text init_rep_id(Arena *arena, const InitAnswers *a)

@@ -23,7 +23,8 @@ typedef struct KnownPerson {
         const Person *match;
 } KnownPerson;
 
-/* Returns true if release 0.8.0 or an earlier one wrote the record. Those accepted people whatever their status. */
+/* Returns true if release 0.8.0 or an earlier one wrote the record. Those ignored people's status, and accepted
+ * reserved IDs. */
 bool known_people_record_is_old(Text record);
 
 /* Loads the record of the previous load. Call this function and the following ones in the order of their

@@ -1,7 +1,9 @@
 #include "engine/renumbering.h"
 
 #include "cluster/cluster.h"
+#include "config/known_people.h"
 #include "jobs/address_changes.h"
+#include "roster/author.h"
 #include "store/meta.h"
 #include "store/renaming.h"
 
@@ -12,6 +14,25 @@ int renumbering_record(Store *store, Arena *arena, Text *ret)
         return store_meta_get(store, RECORD, arena, ret);
 }
 
+/* Messages to customers are stored with this recipient, and would be sent again under another. The cases of a person
+ * or group with that ID are routed again instead. */
+static bool is_customers_recipient(Text id)
+{
+        return text_is(id, AUTHOR_CUSTOMER);
+}
+
+/* The record has no groups, but a group's ID changes only if it is reserved. */
+static size_t group_renames_find(const Roster *roster, Rename *renames)
+{
+        size_t count = 0;
+        for (size_t i = 0; i < RESERVED_ID_COUNT; i++) {
+                const Rename rename = { text_from(RESERVED_IDS[i].author), text_from(RESERVED_IDS[i].replacement) };
+                if (roster_group(roster, rename.to) && !is_customers_recipient(rename.from))
+                        renames[count++] = rename;
+        }
+        return count;
+}
+
 static size_t renames_find(const JsonValue *record, const Roster *roster, Rename *renames)
 {
         size_t count = 0;
@@ -19,7 +40,7 @@ static size_t renames_find(const JsonValue *record, const Roster *roster, Rename
                 const Text key = json_text(json_get(walk.value, TEXT("key"))),
                            was = json_text(json_get(walk.value, TEXT("id")));
                 const Text is = roster_stored_id(roster, key);
-                if (!was.data || !is.data || text_equal(was, is))
+                if (!was.data || !is.data || text_equal(was, is) || is_customers_recipient(was))
                         continue;
                 const bool still_has_old_id =
                         roster_person_last(roster, was, WALL_NEVER) && text_equal(roster_key(roster, was), key);
@@ -44,8 +65,10 @@ int renumbering_apply(Txn *tx, const Config *config)
         r = address_changes_record(tx, &config->roster, record);
         if (r < 0)
                 return r;
-        Rename *renames = arena_array(arena, Rename, json_count(record) + 1);
-        const size_t count = renames_find(record, &config->roster, renames);
+        Rename *renames = arena_array(arena, Rename, json_count(record) + RESERVED_ID_COUNT);
+        size_t count = renames_find(record, &config->roster, renames);
+        if (known_people_record_is_old(stored))
+                count += group_renames_find(&config->roster, renames + count);
         if (count > 0) {
                 r = store_people_rename(tx->store, renames, count, tx->now);
                 cluster_invalidate(tx->writer->cluster, STALE_PERSON_IDS);

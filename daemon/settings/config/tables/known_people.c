@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "config/roster_load.h"
+#include "roster/author.h"
 #include "text/name_index.h"
 
 enum {
@@ -38,6 +39,7 @@ static int64_t member_day_number(const JsonValue *object, const char *name)
                                                                      : 0;
 }
 
+/* An old record may have reserved IDs. */
 static KnownPerson entry_read(const JsonValue *o, Arena *arena)
 {
         const JsonValue *former = json_get(o, TEXT("former_ids"));
@@ -46,11 +48,11 @@ static KnownPerson entry_read(const JsonValue *o, Arena *arena)
         for (JsonWalk walk = json_walk(former); json_next(&walk);)
                 ids[count++] = json_text(walk.value);
         return (KnownPerson){ member_text(o, "key"),
-                              member_text(o, "id"),
+                              id_avoid_reserved(member_text(o, "id")),
                               member_text(o, "name"),
                               member_text(o, "email"),
-                              member_text(o, "manager"),
-                              member_text(o, "director"),
+                              id_avoid_reserved(member_text(o, "manager")),
+                              id_avoid_reserved(member_text(o, "director")),
                               { ids, count },
                               member_day_number(o, "first_day"),
                               member_day_number(o, "last_day"),

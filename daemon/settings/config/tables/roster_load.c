@@ -13,6 +13,7 @@
 #include "files/file.h"
 #include "config/known_people.h"
 #include "config/roster_load.h"
+#include "roster/author.h"
 #include "roster/employment_status.h"
 #include "text/name_index.h"
 #include "values/spelling.h"
@@ -336,6 +337,16 @@ static bool row_is_inactive(const RosterRow *row)
         return employment_status_is_inactive(row->cells[PERSON_STATUS]);
 }
 
+/* Skipping the row instead could remove the only operator, or the owner of the last route. */
+static void reserved_id_replace(RosterRow *row)
+{
+        if (row->list == LIST_TERRITORIES || !id_is_reserved(row->id))
+                return;
+        const Text id = id_avoid_reserved(row->id);
+        row_warning(row, "this ID is reserved for actions of the system (%s is used instead)", quoted(row->l, id));
+        row->id = id;
+}
+
 /* The usable rows, sorted. In place of an unusable row of a known person stands their previous one. */
 static size_t rows_take(Loader *l, ListId list, Text file, const CsvTable *table, RosterRow *rows)
 {
@@ -345,6 +356,7 @@ static size_t rows_take(Loader *l, ListId list, Text file, const CsvTable *table
                 const CsvRow *read = &table->rows[i];
                 RosterRow *row = &rows[count];
                 *row = (RosterRow){ l, list, file, read->line, arena_text(l->arena, read->cells[0]), read->cells };
+                reserved_id_replace(row);
                 row->fault = read->fault ?: shift_fault(row, read->raw, table->date_order) ?: id_fault(row);
                 if (!row->fault && LISTS[list].from > 0)
                         row_days_read(row, table->date_order);
