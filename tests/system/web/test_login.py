@@ -73,7 +73,9 @@ def test_addresses_hold_no_credential_and_open_with_the_readers_rights(env: Env)
 
 
 def test_a_pasted_link_never_acts_as_its_holder_for_somebody_else(env: Env) -> None:
-    company = company_with_login(env).start(complaint("Norma", "ana", "noisy"))
+    company = company_with_login(env)
+    company.main["web"]["require_login"] = False
+    company.start(complaint("Norma", "ana", "noisy"))
     url, link = company.url, f"{company.url}/c/{case_token(company, 'joe', 1, sequence=1)}"
     ana = signed_in(company, "ana")
     assert ana.open(link).url == f"{url}/c/1" and ana.open(f"{url}/board/{token('joe')}").status == 404
@@ -103,7 +105,7 @@ def test_a_pasted_link_never_acts_as_its_holder_for_somebody_else(env: Env) -> N
             assert refused.status == 403 and "planted" not in refused.body
     assert "signed out" in ana.open(f"{url}/sign-out").text and ana.request(f"{url}/c/1")[0] == 303
 
-    company.main["web"]["require_login"] = True
+    del company.main["web"]["require_login"]
     company.configure()
     company.ctl("reload")
     eventually(lambda: Page(link).url == f"{url}/?return=c%2F1", "a link only names the page")
@@ -115,7 +117,7 @@ def test_a_pasted_link_never_acts_as_its_holder_for_somebody_else(env: Env) -> N
 
 def test_what_a_notification_opened_is_open_to_its_recipient_after_the_login(env: Env) -> None:
     shop = Shop(env)
-    shop.main["web"] |= {"user_header": HEADER, "require_login": True}
+    shop.main["web"] |= {"user_header": HEADER}
     shop.main["digest"] = {"readers": ({"to": "ines", "role": "director"},)}
     shop.main["routes"] = ({"when": "exists territory", "owner": "territory", "inform": ["rita"]}, {"owner": "cara"})
     shop.files["policies.d/one-day.conf"] = {"policy.ladder": (

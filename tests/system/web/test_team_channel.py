@@ -274,7 +274,7 @@ def test_a_truncated_roster_leaves_it_a_team_channel(env: Env) -> None:
 
 def test_a_login_brings_the_readers_own_rights(env: Env) -> None:
     team = Team(env)
-    team.main["web"] |= {"user_header": HEADER, "require_login": True}
+    team.main["web"] |= {"user_header": HEADER}
     link = team.start(complaint("Marta", "ana")).link(1)
     page = signed_in(team, "ana").open(f"{link}?as=joe", [("result", "note"), ("note", "x")])
     assert page.url.startswith(f"{team.url}/c/1") and team.actions() == [("note", "ana")]

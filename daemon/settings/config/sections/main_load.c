@@ -303,7 +303,7 @@ const char *page_fault(Loader *l, Text url)
 static void user_header_read(Loader *l, const Setting *web)
 {
         const Setting *header = setting_get(web, "user_header");
-        l->config->web.requires_login = setting_flag(web, "require_login");
+        l->config->web.requires_login = setting_get(web, "require_login") ? setting_flag(web, "require_login") : header != NULL;
         if (!header && l->config->web.requires_login)
                 setting_error(l, setting_get(web, "require_login"), "web.require_login requires web.user_header");
         if (!header)
