@@ -468,7 +468,7 @@ const Option OPTIONS[] = {
         { "channel.ca_file", OPTION_TEXT, .sentence = "additional CA certificates (PEM) to trust" },
         { "channel.team", OPTION_FLAG,
           .sentence = "the channel is read by everybody who lists it, so messages name their recipient and have no "
-                      "personal links; detected automatically where possible" },
+                      "personal links; the default for a chat channel with one destination that several people list" },
         { "channel.shared", OPTION_FLAG, .fallback = "false",
           .sentence = "the channel is a chat room for onlookers, so it never receives comments, customer names, "
                       "reminders or escalations" },

@@ -78,7 +78,8 @@ static int implicit_team_readers_count_up_to_two(const Config *config, const Set
         const ChannelDriver *driver = channel->driver;
         if (setting_child(group, "team") || team_conflict_reason(config, channel))
                 return 0;
-        if (driver->is_system || driver->has_incidents || driver->routes_by_recipient)
+        const bool sends_private_chats = driver->routes_by_recipient && channel->oauth;
+        if (driver->is_system || driver->has_incidents || sends_private_chats)
                 return 0;
         const Person *first = NULL;
         for (size_t i = 0; i < config->roster.person_count; i++) {

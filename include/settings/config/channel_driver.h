@@ -79,7 +79,7 @@ typedef struct ChannelDriver {
         /* The service is a pager: it takes no lists of open cases, and keeps paging until it gets a request to
          * resolve the incident. */
         bool has_incidents;
-        /* The service may choose the destination by recipient, so the channel is never detected as a team channel. */
+        /* With oauth, the service chooses the destination by recipient, so such a channel is no team channel. */
         bool routes_by_recipient;
         bool edits_messages;
         bool has_threads;

@@ -12,7 +12,7 @@ from harness.outbound import LOOPBACK, MAILBOX, Team
 def test_teams_names_the_recipient_and_stays_within_the_flow_bots_rate(env: Env) -> None:
     receivers = env.receivers()
     receivers.http("/flow", {"status": 202})
-    team = Team(env, receivers, {"type": "teams", "url": receivers.url("/flow")} | LOOPBACK).start()
+    team = Team(env, receivers, {"type": "teams", "team": False, "url": receivers.url("/flow")} | LOOPBACK).start()
     team.alert("ana", 14)
     team.alert("ben", 14)
     team.await_deliveries(25, "accepted")

@@ -290,7 +290,11 @@ def test_detection_and_contradictions(env: Env) -> None:
         team.files["channels.d/room.conf"] = {"channels": ({name: value for name, value in room.items() if value is not None},)}
         return team.check()
 
-    assert {kind for kind in CHAT if team_only not in check(kind)} == {"teams", "pagerduty"}
+    assert {kind for kind in CHAT if team_only not in check(kind)} == {"pagerduty"}
+    team.main["oauth"] = ({"name": "entra", "token_url": "https://login.example.com/token", "client_id": "loop",
+                           "client_secret": team.main["web"]["key"]},)
+    assert team_only not in check("teams", oauth="entra") and team_only in check("teams", oauth="entra", team=True)
+    del team.main["oauth"]
     assert "ana, ben, cara" in check() and "and 3 more" in check("teams", team=True)
     for kind, options in ("mattermost", {"direct": True}), ("slack-app", {"room": None}):
         assert team_only not in check(kind, **options) and "team cannot be combined with direct" in check(kind, team=True, **options)
