@@ -429,3 +429,62 @@ CsvHeader csv_header_read(Arena *arena, Text content, const CsvLayout *layout, c
                                 header.examples[i] = c.scan.cells[i];
         return header;
 }
+
+/* ---- A copy without the unused columns ---- */
+
+/* Quotes every possible separator, and what csv_read() takes for the start of a web server's response. */
+static void cell_copy(Buffer *copy, Text cell)
+{
+        bool needs_quotes = false;
+        for (size_t i = 0; i < cell.len; i++)
+                needs_quotes |= strchr(",;|\t\r\n\"{[<", cell.data[i]) != NULL;
+        if (!needs_quotes) {
+                buffer_put(copy, cell);
+                return;
+        }
+        buffer_put_char(copy, '"');
+        for (size_t i = 0; i < cell.len; i++)
+                buffer_put(copy, cell.data[i] == '"' ? TEXT("\"\"") : (Text){ cell.data + i, 1 });
+        buffer_put_char(copy, '"');
+}
+
+static void row_copy(const CsvReader *c, Buffer *copy)
+{
+        for (size_t i = 0, copied = 0; i < c->width; i++) {
+                if (!c->is_taken[i])
+                        continue;
+                if (copied++ > 0)
+                        buffer_put_char(copy, ',');
+                cell_copy(copy, i < c->scan.count ? c->scan.cells[i] : TEXT(""));
+        }
+        buffer_put_char(copy, '\n');
+}
+
+Text csv_copy_used_columns(Arena *arena, Text file, Text content, const CsvLayout *layout, const Setting *options,
+                           Report *report)
+{
+        CLEANUP(report_freep) Report *ignored = report_new();
+        if (csv_read(arena, file, content, layout, options, ignored, &(CsvTable){ 0 }) < 0)
+                return TEXT_NONE;
+
+        CsvReader c = { arena, ignored, file, layout, setting_get(setting_get(options, "columns"), layout->name) };
+        Text text = file_decode(arena, file, content, report);
+        if (!file_is_text(file, &text, ignored) || !header_scan(&c, text, is_heading))
+                return TEXT_NONE;
+        header_read(&c);
+
+        Buffer copy = buffer_in(arena);
+        unsigned data_until = 0;
+        row_copy(&c, &copy);
+        c.report = report;
+        while (csv_scan_row(&c.scan) && !footer_starts(&c, &data_until)) {
+                if (is_decoration(&c))
+                        continue;
+                const char *fault = row_misfit(&c);
+                if (fault) /* Its cells may have shifted from an unused column into a used one. */
+                        report_warning(report, file, c.scan.row_line, "%s (the row is not copied)", fault);
+                else
+                        row_copy(&c, &copy);
+        }
+        return buffer_text(&copy);
+}

@@ -199,15 +199,27 @@ bool init_chat_column_ask(InitPrompt *p, InitAnswers *a, const char *help)
         return column_ask(p, a, &(ColumnQuestion){ LIST_PEOPLE, PERSON_CHAT_NAME, content }, &(bool){ false });
 }
 
+Text init_table_copy(Arena *arena, const InitAnswers *a, ListId list, Text file, Report *report)
+{
+        const CsvLayout layout = roster_layout(list);
+        const Text content = list == LIST_PEOPLE ? a->people : a->territories;
+        if (!content.data)
+                return TEXT_NONE;
+        const Text copy =
+                csv_copy_used_columns(arena, file, content, &layout, a->columns ? a->columns->parent : NULL, report);
+        return copy.data ? copy : content;
+}
+
 void init_unused_columns_print(InitPrompt *p, const InitAnswers *a)
 {
         for (size_t i = 0; i < COUNT_OF(TABLES); i++) {
                 const char *name = list_name(TABLES[i]);
                 const CsvHeader header = list_header_read(a, TABLES[i], p->q->arena);
                 const Text unused = unused_headings_text(&header, p->q->arena);
-                if (unused.len > 0 && setting_get(a->columns, name))
+                if (unused.len > 0)
                         fprintf(p->out,
-                                "Unused columns in %s.csv: %s. To use one, add it to columns in closedloopd.conf.\n",
-                                name, unused.data);
+                                "Unused columns, which are not copied to %s.csv: %s.\n"
+                                "To use one, run init with --column %s.COLUMN=HEADING.\n",
+                                name, unused.data, name);
         }
 }

@@ -13,6 +13,10 @@ bool init_columns_ask(InitPrompt *p, InitAnswers *a);
  * `help` describes the kind of ID that the chat service needs. */
 bool init_chat_column_ask(InitPrompt *p, InitAnswers *a, const char *help);
 
-/* Prints the headings that stay unused in each file that has a `columns` mapping, because the configuration loader
- * does not warn about such a file's extra columns. */
+/* Prints the headings that stay unused in each file, and are therefore not copied. */
 void init_unused_columns_print(InitPrompt *p, const InitAnswers *a);
+
+/* Returns the user's table without its unused columns, which may hold salaries or dates of birth. `file` names it in
+ * warnings. An unreadable table is returned unchanged, so that the loader refuses it and says why. Returns TEXT_NONE if
+ * the table was not given. */
+Text init_table_copy(Arena *arena, const InitAnswers *a, ListId list, Text file, Report *report);

@@ -14,6 +14,7 @@
 #include "config/syntax.h"
 #include "control/peer.h"
 #include "files/file.h"
+#include "init_columns.h"
 #include "roster/author.h"
 #include "setup/source_plan.h"
 
@@ -353,13 +354,22 @@ static bool config_file_create(FileWriter *w, Text name, Text content, mode_t mo
                request_fail(w->q, ERROR_CANNOT_CREATE, "could not create \"%s\": %s", path.data, strerror(-r));
 }
 
-/* Creates a CSV file, unless a file with the same content is already there, as the user's own may be. */
-static bool csv_file_create_unless_identical(FileWriter *w, Text name, Text content)
+/* Creates people.csv or territories.csv, unless the user's own file is already in that place. */
+static bool table_file_create(FileWriter *w, const InitAnswers *a, ListId list)
 {
-        const Text path = arena_join(w->q->arena, w->directory, TEXT("/"), name);
+        Arena *arena = w->q->arena;
+        const Text name = arena_textf(arena, "%s.csv", list_name(list));
+        const Text given = list == LIST_PEOPLE ? a->people : a->territories;
+        if (!given.data)
+                return list != LIST_PEOPLE || config_file_create(w, name, people_csv_text(arena, a), 0644);
+
+        CLEANUP(report_freep) Report *ignored = report_new();
+        const Text copy = init_table_copy(arena, a, list, name, ignored);
         Text present;
-        return (file_read(w->q->arena, path.data, content.len + 1, &present) >= 0 && text_equal(present, content)) ||
-               config_file_create(w, name, content, 0644);
+        const int r = file_read(arena, arena_join(arena, w->directory, TEXT("/"), name).data,
+                                MAX_OF(given.len, copy.len) + 1, &present);
+        const bool is_in_place = r >= 0 && (text_equal(present, given) || text_equal(present, copy));
+        return is_in_place || config_file_create(w, name, copy, 0644);
 }
 
 /* Gives the service's group access to a new credentials/ directory, as systemd-tmpfiles does, so that a reload can
@@ -441,9 +451,7 @@ static Config *config_write_and_load(FileWriter *w, const InitAnswers *a, Report
             !config_file_create(w, arena_join(arena, TEXT("sources.d/"), a->source_name, TEXT(".conf")), a->source_text,
                                 0644))
                 return NULL;
-        if (!csv_file_create_unless_identical(w, TEXT("people.csv"),
-                                              a->people.data ? a->people : people_csv_text(arena, a)) ||
-            !csv_file_create_unless_identical(w, TEXT("territories.csv"), a->territories))
+        if (!table_file_create(w, a, LIST_PEOPLE) || !table_file_create(w, a, LIST_TERRITORIES))
                 return NULL;
         if (!credential_files_create(w, a) || !credentials_grant_to_service(w, a))
                 return NULL;

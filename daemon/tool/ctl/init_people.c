@@ -209,6 +209,17 @@ static bool has_known_territory_owner(const Roster *roster)
         return false;
 }
 
+/* Appends a line for each row that the copies lack. The numbers are those of the user's own files. */
+static void uncopied_rows_put(Buffer *b, const InitAnswers *a)
+{
+        CLEANUP(report_freep) Report *report = report_new();
+        (void)init_table_copy(b->arena, a, LIST_PEOPLE, TEXT("--people"), report);
+        (void)init_table_copy(b->arena, a, LIST_TERRITORIES, TEXT("--territories"), report);
+        for (const Problem *p = report->problems; p < report->problems + report->count; p++)
+                buffer_putf(b, "line %u of the " TEXT_F " file: " TEXT_F "\n", MAX_OF(p->line, 1U), TEXT_ARG(p->file),
+                            TEXT_ARG(p->message));
+}
+
 bool init_people_check(Request *q, const InitAnswers *a, Buffer *warnings)
 {
         if (!a->people.data && !a->territories.data)
@@ -218,6 +229,7 @@ bool init_people_check(Request *q, const InitAnswers *a, Buffer *warnings)
         if (!config)
                 return false;
         Buffer faults = buffer_in(q->arena);
+        uncopied_rows_put(&faults, a);
         init_table_problems_put(&faults, report);
         if (a->territories.data && !has_known_territory_owner(&config->roster))
                 return request_fail(

@@ -86,6 +86,25 @@ def test_faulty_rows_are_warnings(env: Env) -> None:
     assert "territories.csv:4" in unknown and '"ines" has no manager' in unmanaged
 
 
+def test_only_the_columns_that_are_read_are_copied(env: Env) -> None:
+    people = (
+        'Payroll;SECRET total\n\nSalary;Employee ID;Full Name;"Work\nEmail";Date of Birth;Reports To;;Mobile;Status\n'
+        'SECRET;ana;"Lima, Ana ""Nana""";a@shop.org;"SECRET;\nSECRET";joe;SECRET;+44 20 7946 0101;Active\n'
+        "SECRET;SECRET;zoe;Zoe Kim;z@shop.org;SECRET;joe;;;Active\n"
+        "SECRET;ben;Ben Okoye;b@shop.org;SECRET;joe;;;Terminated\n"
+        "SECRET;joe;Jörg Marsh;j@shop.org;SECRET\n\nExported by SECRET\n"
+    )
+    files = tables(env.folder, people, 'Quota,territory,owner\nSECRET,"60*, 61*",ana\n')
+    done = init(env.folder / "etc", "--preset", "typeform", "--territory", "zip", *files, "--column", "people.phone=Mobile")
+    assert 'not copied to people.csv: "Salary", "Date of Birth"' in done.stdout and "line 7 of the --people file" in done.stdout, done
+    assert not [path for path in (env.folder / "etc").rglob("*") if path.is_file() and b"SECRET" in path.read_bytes()]
+    with (env.folder / "etc/people.csv").open(encoding="utf-8", newline="") as file:
+        assert list(csv.reader(file))[1:] == [["ana", 'Lima, Ana "Nana"', "a@shop.org", "joe", "+44 20 7946 0101", "Active"],
+                                              ["ben", "Ben Okoye", "b@shop.org", "joe", "", "Terminated"],
+                                              ["joe", "Jörg Marsh", "j@shop.org", "", "", ""]]
+    assert (env.folder / "etc/territories.csv").read_text().splitlines() == ["territory,owner", '"60*, 61*",ana']
+
+
 def test_unusable_files_are_refused_and_nothing_is_written(env: Env) -> None:
     command = (CTL, "init", env.folder / "etc", "--yes", "--preset", "typeform")
     for people, territories, options, reason in (
@@ -196,10 +215,10 @@ def test_a_terminal_asks_which_column_is_which(env: Env) -> None:
     for prompt in "service [103]", "covers [101]", "Send alerts by", "Mail server", "Username", "Sender":
         terminal.expect(prompt, "")
     finish(terminal)
-    terminal.expect('Unused columns in people.csv: "Abteilung", "Slack"')
+    terminal.expect('not copied to people.csv: "Abteilung", "Slack"')
     terminal.expect("Write the configuration?", "")
     assert terminal.process.wait() == 0
-    assert (etc / "people.csv").read_bytes() == (env.folder / "people.csv").read_bytes()
+    assert (etc / "people.csv").read_text().splitlines()[::2] == ["PersNr,Vorname,Nachname,UPN,Vorgesetzter", "102,Jürgen,Okoye,b@shop.org,103"]
     assert ctl("map", "test", "-c", etc, "survey", file)[0]["owner"] == "102"
     assert "people.csv" not in run(DAEMON, "-t", "-c", etc).stderr
     written = (etc / "closedloopd.conf").read_text()
