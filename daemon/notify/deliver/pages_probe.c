@@ -46,7 +46,7 @@ static Diagnosis diagnosis_of(Text url, Text finding, const char *advice, Arena 
         return (Diagnosis){ .finding = arena_join(arena, TEXT("web.url "), url, TEXT(" "), finding), .advice = advice };
 }
 
-Diagnosis pages_probe(Text url, Text installation, const Proxy *proxy, Arena *arena)
+Diagnosis pages_probe(Text url, Text installation, const Proxy *proxy, Text ca_file, Arena *arena)
 {
         if (is_example_url(url, arena))
                 return diagnosis_of(url, TEXT("is an example address, so the links in alerts do not work"),
@@ -54,6 +54,7 @@ Diagnosis pages_probe(Text url, Text installation, const Proxy *proxy, Arena *ar
 
         const HttpRequest request = { .url = arena_join(arena, url, TEXT(INSTALLATION_PATH)),
                                       .proxy = proxy,
+                                      .ca_file = ca_file,
                                       .allows_private_network = true,
                                       .allows_plain_http = true,
                                       .timeout = span_times(SPAN_SECOND, TIMEOUT_SECONDS),

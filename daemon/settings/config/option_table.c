@@ -202,7 +202,8 @@ const Option OPTIONS[] = {
         { "web.certificate", OPTION_TEXT, .needs_restart = true,
           .sentence =
                   "TLS certificate chain file (PEM); a reload re-reads it" },
-        { "web.private_key", OPTION_TEXT, .needs_restart = true, .sentence = "TLS private key file (PEM)" },
+        { "web.private_key", OPTION_TEXT_OR_SECRET, .needs_restart = true,
+          .sentence = "TLS private key (PEM), as a path or a secret" },
         { "web.proxy", OPTION_TEXT, .needs_restart = true,
           .sentence = "address or network of the trusted reverse proxy, such as 172.18.0.0/16; defaults to this host. "
                       "X-Forwarded-For from other peers is ignored" },

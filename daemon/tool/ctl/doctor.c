@@ -23,6 +23,7 @@
 #include "deliver/oauth.h"
 #include "deliver/pages_probe.h"
 #include "deliver/probe.h"
+#include "doctor_certificate.h"
 #include "files/file.h"
 #include "platforms/poll_page.h"
 #include "platforms/poll_period.h"
@@ -679,14 +680,24 @@ static void daemon_look(Doctor *d)
         }
 }
 
+static void certificate_look(Doctor *d)
+{
+        Diagnosis *faults;
+        const size_t count = self_signed_faults_find(d->config, d->arena, &faults);
+        for (size_t i = 0; i < count; i++)
+                diagnosis_say(d, "certificate", faults[i]);
+}
+
 static void pages_look(Doctor *d)
 {
         const Text url = d->config->web.url;
+        const bool is_self_signed = url_has_self_signed_certificate(d->config, url, d->arena);
+        const Text ca_file = is_self_signed ? d->config->web.certificate.path : TEXT_NONE;
         if (url.data && d->installation.len == 0)
                 find(d, LEVEL_NOTE, "pages", NULL, "web.url was not checked because the daemon's status is "
                                                    "unavailable");
         else if (url.data)
-                diagnosis_say(d, "pages", pages_probe(url, d->installation, d->config->proxy, d->arena));
+                diagnosis_say(d, "pages", pages_probe(url, d->installation, d->config->proxy, ca_file, d->arena));
 }
 
 /* ---- all of it -------------------------------------------------------------------------------------------------- */
@@ -728,6 +739,7 @@ static void all_look(Doctor *d, const char *path)
                 socket_mode_look(d);
                 inbox_look(d);
                 login_look(d);
+                certificate_look(d);
         }
         daemon_look(d);
         if (is_good && !d->lacks_secrets)

@@ -44,9 +44,17 @@ const char *init_secret_reference(Arena *arena, const InitAnswers *a, const char
                 .data;
 }
 
+/* Survey platforms refuse a self-signed certificate. */
+static bool webhook_needs_own_listener(const InitAnswers *a)
+{
+        return a->url.len == 0 || a->certificate.chain.data;
+}
+
 const char *init_webhook_listen_address(const InitAnswers *a)
 {
-        return a->url.len > 0 ? a->listen.data : a->is_container ? "0.0.0.0:8081" : "127.0.0.1:8081";
+        if (!webhook_needs_own_listener(a))
+                return a->listen.data;
+        return a->is_container ? "0.0.0.0:8081" : "127.0.0.1:8081";
 }
 
 const char *init_channel_name(const InitAnswers *a)
@@ -167,6 +175,19 @@ static void channels_put(Buffer *b, const InitAnswers *a)
         buffer_put_literal(b, "} );\n\n");
 }
 
+static void self_signed_web_put(Buffer *b, const InitAnswers *a)
+{
+        Arena *arena = b->arena;
+        buffer_putf(b,
+                    "# The web pages where reps record their calls. The certificate is self-signed, so browsers warn "
+                    "of it.\n"
+                    "# To replace it, see \"HTTPS\" in docs/start/getting-started.md.\n"
+                    "web = {\n  url = %s;\n  listen = %s;\n  key = %s;\n"
+                    "  certificate = \"" INIT_CERTIFICATE_FILE "\";\n  private_key = %s;\n};\n\n",
+                    conf_quote(arena, a->url), conf_quote(arena, a->listen),
+                    init_secret_reference(arena, a, "link-key"), init_secret_reference(arena, a, "tls-key"));
+}
+
 static void web_put(Buffer *b, const InitAnswers *a)
 {
         Arena *arena = b->arena;
@@ -182,7 +203,7 @@ static void service_settings_put(Buffer *b, const InitAnswers *a)
 {
         if (a->oauth.len > 0)
                 buffer_putf(b, "# The login for polling the survey platform.\n%s\n", a->oauth.data);
-        if (a->webhook_secret.data && a->url.len == 0)
+        if (a->webhook_secret.data && webhook_needs_own_listener(a))
                 buffer_putf(b, "# Receives the survey webhook.\nintake = { listen = \"%s\"; };\n\n",
                             init_webhook_listen_address(a));
         if (a->is_container)
@@ -265,7 +286,10 @@ static Text main_config_text(Arena *arena, const InitAnswers *a)
         }
         kafka_put(&b, a);
         channels_put(&b, a);
-        web_put(&b, a);
+        if (a->certificate.chain.data)
+                self_signed_web_put(&b, a);
+        else
+                web_put(&b, a);
         service_settings_put(&b, a);
         buffer_putf(&b,
                     "# Which responses open a case.\nrules = (\n  { name = \"dissatisfied\"; when = %s; policy = "
@@ -431,6 +455,7 @@ static bool credential_files_create(FileWriter *w, const InitAnswers *a)
                 { TEXT("credentials/notify-url"), a->http.url },
                 { TEXT("credentials/notify-secret"), a->http.signing_secret },
                 { TEXT("credentials/link-key"), a->link_key },
+                { TEXT("credentials/tls-key"), a->certificate.key },
                 { arena_join(w->q->arena, TEXT("credentials/"), a->source_name), a->poll_secret },
                 { TEXT("credentials/webhook"), a->webhook_secret },
         };
@@ -452,6 +477,8 @@ static Config *config_write_and_load(FileWriter *w, const InitAnswers *a, Report
                                 0644))
                 return NULL;
         if (!table_file_create(w, a, LIST_PEOPLE) || !table_file_create(w, a, LIST_TERRITORIES))
+                return NULL;
+        if (!config_file_create(w, TEXT(INIT_CERTIFICATE_FILE), a->certificate.chain, 0644))
                 return NULL;
         if (!credential_files_create(w, a) || !credentials_grant_to_service(w, a))
                 return NULL;

@@ -3,7 +3,10 @@
 #pragma once
 
 #include "commands/request.h"
+#include "config/certificate.h"
 #include "config/setting.h"
+
+#define INIT_CERTIFICATE_FILE "tls-certificate.pem"
 
 /* A team's chat channel, or a webhook. */
 typedef struct InitChannel {
@@ -31,6 +34,7 @@ typedef struct InitAnswers {
         Text smtp, smtp_user, smtp_password, from;
         Text time_zone, window, hours;
         Text url, listen, link_key;
+        Certificate certificate; /* Self-signed; absent unless the service itself serves an https:// URL. */
         Text webhook_secret; /* absent: no webhook */
         Text poll_secret;    /* absent: the source is not polled */
         Text oauth;          /* The text of the `oauth` setting for polling; may be empty. */
@@ -39,7 +43,8 @@ typedef struct InitAnswers {
 
 /* Returns the configuration syntax that refers to a secret: { credential = "NAME" }, or a file path in a container. */
 const char *init_secret_reference(Arena *arena, const InitAnswers *a, const char *name);
-/* Returns the listen address for survey webhooks: the address of the web pages, or port 8081 if there are no pages. */
+/* Returns the listen address for survey webhooks: the address of the web pages, or port 8081 if there are no pages or
+ * their certificate is self-signed. */
 const char *init_webhook_listen_address(const InitAnswers *a);
 const char *init_channel_name(const InitAnswers *a); /* Returns the name of the channel that gets the alerts. */
 Text init_rep_id(Arena *arena, const InitAnswers *a);

@@ -5,14 +5,16 @@
 #include <netinet/in.h>
 #include <unistd.h>
 
+#include "base/clock.h"
 #include "config/syntax.h"
 #include "deliver/address.h"
+#include "init_certificate.h"
 #include "init_secret.h"
 
 enum {
         PORT_UNPRIVILEGED = 1024,
-        PORT_FIRST = 8080,
-        PORT_LAST = 8099
+        PORT_FIRST = 8443,
+        PORT_LAST = 8462
 };
 
 typedef struct HostAddresses {
@@ -78,8 +80,8 @@ static const InitQuestion PAGE_URL = { "url", "URL of the web pages, or none", i
 static const InitQuestion LISTEN = { "listen", "Listen on", listen_is_good,
                                      "an IP address and port, such as 0.0.0.0:8080" };
 
-/* Explains the web pages and returns the URL to suggest, or "none". It never suggests a public address, because the
- * links are credentials and would cross the internet unencrypted. */
+/* Explains the web pages and returns the URL to suggest, or "none". It never suggests a public address, because
+ * that would open the pages to the internet. */
 static Text url_explain_and_propose(HostAddresses host, Text listen, Arena *arena)
 {
         fprintf(stderr, "\nEach alert links to a web page where the rep records the call.\n");
@@ -87,20 +89,20 @@ static Text url_explain_and_propose(HostAddresses host, Text listen, Arena *aren
                 fprintf(stderr, "Enter the URL that reps will use, such as the URL of your HTTPS reverse proxy.\n");
                 return TEXT("none");
         }
-        fprintf(stderr, "The suggested URL opens a port to your company's network, without encryption.\n"
+        fprintf(stderr, "The suggested URL opens a port to your company's network, with a self-signed certificate.\n"
                         "If you have an HTTPS reverse proxy, enter its URL instead.\n");
-        return arena_textf(arena, "http://%s:%d", host.private_address.data, unused_port_find());
+        return arena_textf(arena, "https://%s:%d", host.private_address.data, unused_port_find());
 }
 
-/* Chooses the listen address. The service can serve an http:// URL itself, unless its port is privileged. Any other
- * URL belongs to a reverse proxy. */
+/* Chooses the listen address. The service can serve an http:// URL itself, or an https:// URL with an IP address,
+ * unless its port is privileged. Any other URL belongs to a reverse proxy. */
 static bool listen_ask(InitPrompt *p, HostAddresses host, InitAnswers *a)
 {
         const InitUrl url = init_url_split(a->url);
         int64_t port;
         if (p->args->listen.data)
                 return prompt_ask(p, &LISTEN, p->args->listen, &a->listen);
-        if (a->is_container || !url.is_plain_http)
+        if (a->is_container || !(url.is_plain_http || init_host_is_ip_address(url.host)))
                 return true;
         if (url.is_loopback && listen_is_good(url.authority)) {
                 a->listen = arena_text(p->q->arena, url.authority);
@@ -112,6 +114,16 @@ static bool listen_ask(InitPrompt *p, HostAddresses host, InitAnswers *a)
         const char *address = url.is_loopback ? NULL : host.has_public ? host.private_address.data : "0.0.0.0";
         a->listen = arena_textf(p->q->arena, "%s:%d", address ? address : "127.0.0.1", (int)port);
         return prompt_ask(p, &LISTEN, TEXT_NONE, &a->listen);
+}
+
+/* An https:// URL with another port, or with a host name, belongs to a reverse proxy that has its own certificate. */
+static bool needs_certificate(const InitAnswers *a)
+{
+        const InitUrl url = init_url_split(a->url), listen = init_url_split(a->listen);
+        if (a->is_container || url.is_plain_http || !init_host_is_ip_address(url.host))
+                return false;
+        const bool is_reachable = url.is_loopback || !listen.is_loopback;
+        return is_reachable && text_equal(url.port, listen.port);
 }
 
 bool init_web_ask(InitPrompt *p, InitAnswers *a)
@@ -127,11 +139,17 @@ bool init_web_ask(InitPrompt *p, InitAnswers *a)
                 return !p->args->listen.data || request_fail(p->q, ERROR_USAGE, "--listen requires --url");
         }
         a->link_key = init_secret_make(arena, "");
-        return listen_ask(p, host, a);
+        if (!listen_ask(p, host, a))
+                return false;
+        if (!needs_certificate(a))
+                return true;
+        return init_certificate_create(p->q, init_url_split(a->url).host, clock_wall(), &a->certificate);
 }
 
 bool init_web_is_exposed_without_proxy(const InitAnswers *a)
 {
+        if (a->certificate.chain.data)
+                return true;
         return a->url.len > 0 && !a->is_container && init_url_split(a->url).is_plain_http &&
                !init_url_split(a->listen).is_loopback;
 }
@@ -141,6 +159,15 @@ void init_web_explain(const InitPrompt *p, const InitAnswers *a)
         if (a->url.len == 0)
                 fprintf(p->out, "Without --url, alerts have no link, and reps cannot record their calls.\n"
                                 "An administrator can record them with closedloopctl contact.\n");
+        else if (a->certificate.chain.data)
+                fprintf(p->out,
+                        "Reps record their calls at %s, from your network or VPN.\n"
+                        "The service will listen on %s. Open that port in your firewall, but not to the internet.\n"
+                        "The certificate is self-signed, so a browser first warns \"Your connection is not private\".\n"
+                        "Tell your reps to choose \"Advanced\" and then \"Proceed\"; the words vary with the browser.\n"
+                        "To remove the warning, see \"HTTPS\" in "
+                        "/usr/share/doc/closedloop/docs/start/getting-started.md.\n",
+                        a->url.data, a->listen.data);
         else if (init_web_is_exposed_without_proxy(a))
                 fprintf(p->out,
                         "Reps record their calls at %s, from your network or VPN.\n"

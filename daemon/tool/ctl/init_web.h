@@ -6,10 +6,10 @@
 #include "init_files.h"
 #include "init_prompt.h"
 
-/* Prompts for the pages' URL and listen address, and sets a->url, a->listen and a->link_key. */
+/* Prompts for the pages' URL and listen address, and sets a->url, a->listen, a->link_key and a->certificate. */
 bool init_web_ask(InitPrompt *p, InitAnswers *a);
 
-/* Returns true if other machines open the pages directly, without a reverse proxy. */
+/* Returns true if browsers open the pages directly, without a reverse proxy. */
 bool init_web_is_exposed_without_proxy(const InitAnswers *a);
 
 /* Prints who can open the links in alerts, and what remains to be set up. */

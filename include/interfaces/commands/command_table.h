@@ -531,7 +531,8 @@
           ARG(TEXT, token_file, "FILE", \
               .about = "with --poll: a file with the token, client secret or Google key; - is standard input") \
           ARG(FLAG, container, .about = "write settings for a container; the default in the container image") \
-          ARG(TEXT, url, "URL", .about = "the URL of the web pages where reps record calls; also used for --webhook") \
+          ARG(TEXT, url, "URL", .about = "the URL of the web pages where reps record calls; also used for --webhook. " \
+                                         "https://IP-ADDRESS:PORT gets a self-signed certificate if --listen has that port") \
           ARG(TEXT, listen, "ADDRESS:PORT", \
               .about = "where those pages are served; default: 127.0.0.1:8080, which other machines reach only through a proxy"), \
           "create a first configuration from sample responses. Asks for missing values on a terminal; otherwise, or " \

@@ -4,5 +4,6 @@
 
 #include "deliver/probe.h"
 
-/* The result is never a fault: split DNS or a firewall may hide from the server a URL that works for the reps. */
-Diagnosis pages_probe(Text url, Text installation, const Proxy *proxy, Arena *arena);
+/* The result is never a fault: split DNS or a firewall may hide from the server a URL that works for the reps.
+ * ca_file has further certificates to trust, and may be absent. */
+Diagnosis pages_probe(Text url, Text installation, const Proxy *proxy, Text ca_file, Arena *arena);

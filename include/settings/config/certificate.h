@@ -6,7 +6,11 @@
 
 typedef struct Certificate {
         Text chain, key; /* absent: there is none */
+        Text path;       /* The file that has the chain, if it was read from one. */
 } Certificate;
 
 /* Why it cannot be used, as the end of a sentence; NULL: it can. */
 const char *certificate_fault(const Certificate *certificate);
+
+/* Returns true if the certificate is its own issuer, and names this host name or IP address. */
+bool certificate_is_self_signed_for(const Certificate *certificate, const char *host);

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import re
 import shutil
+import ssl
 import textwrap
 from datetime import UTC, datetime, timedelta
 
@@ -18,7 +19,7 @@ from mocks.fault_time import FUTURE_RECORDS, Faults, next_monday
 from files.test_init import Terminal, init, responses, sample
 from files.test_inputs import run
 
-LINK = re.compile(r"http://[\d.:]+/[ct]/[\w-]+")
+LINK = re.compile(r"https?://[\d.:]+/[ct]/[\w-]+")
 
 
 class Installation:
@@ -205,20 +206,20 @@ def network(**addresses: str) -> tuple[str, ...]:
 def test_the_proposed_link_has_a_private_address_and_records_a_call(env: Env) -> None:
     if run("unshare", "-rn", "true").returncode != 0:
         raise Skipped("it needs a network namespace")
-    site, private = Installation(env), ("[http://10.0.0.5:8080]", "")
+    site, private = Installation(env), ("[https://10.0.0.5:8443]", "")
     for folder, interfaces, dialogue in (
             ("public", {"eth0": "1.2.3.4", "docker0": "172.17.0.1"}, (("[none]", ""), ("alerts have no link", None))),
-            ("both", {"eth0": "1.2.3.4", "eth1": "10.0.0.5"}, (private, ("Listen on [10.0.0.5:8080]", ""))),
-            ("etc", {"eth0": "10.0.0.5"}, (private, ("Listen on [0.0.0.0:8080]", ""), ("not encrypted", None), ("add HTTPS", None)))):
+            ("both", {"eth0": "1.2.3.4", "eth1": "10.0.0.5"}, (private, ("Listen on [10.0.0.5:8443]", ""))),
+            ("etc", {"eth0": "10.0.0.5"}, (private, ("Listen on [0.0.0.0:8443]", ""), ("connection is not private", None), ('"Advanced"', None)))):
         terminal = Terminal(env, "init", env.folder / folder, *site.flags, "--smtp", site.smtp, wrapper=network(**interfaces))
         answer(terminal, ("Username", ""), ("Sender", ""), ("Send a test", "no"), ("Working hours", ""), ("Deadline", ""), *dialogue, ("Write", ""))
         assert terminal.process.wait(60) == 0
-    site.edit("0.0.0.0:8080", f"127.0.0.1:{site.port}")
+    site.edit("0.0.0.0:8443", f"127.0.0.1:{site.port}")
     daemon = site.start()
     site.complain("Marta Reis")
     alert = eventually(lambda: site.mails("ana", "(#1)"), "the alert arrives")[0]
-    assert "http://10.0.0.5:8080/" in alert and "closedloopctl" not in alert
-    record_call(daemon, alert, Browser(site.port))
+    assert "https://10.0.0.5:8443/" in alert and "closedloopctl" not in alert
+    record_call(daemon, alert, Browser(site.port, ssl.create_default_context(cafile=site.etc / "tls-certificate.pem")))
 
 
 def test_the_manuals_trial_escalates_outside_working_hours(env: Env) -> None:

@@ -344,19 +344,24 @@ static void certificate_read(Loader *l, const Setting *web)
                 setting_error(l, web, "web.certificate and web.private_key must be set together");
                 return;
         }
+        const bool key_is_path = key->type == SETTING_TEXT;
         if (l->purpose.is_offline) {
                 loader_note_unchecked(l, chain, TEXT("file"), chain->text);
-                loader_note_unchecked(l, key, TEXT("file"), key->text);
+                loader_note_unchecked(l, key, key_is_path ? TEXT("file") : key->first->name,
+                                      key_is_path ? key->text : key->first->text);
         }
         if (l->purpose.is_trial)
                 return;
-        if (!pem_read(l, chain, &found.chain) || !pem_read(l, key, &found.key))
+        if (!pem_read(l, chain, &found.chain))
                 return;
+        if (!(key_is_path ? pem_read(l, key, &found.key) : secret_key_read(l, web, "private_key", &found.key)))
+                return;
+        found.path = loader_setting_path(l, web, "certificate");
         const char *fault = certificate_fault(&found);
         if (fault)
                 setting_error(l, chain, "web.certificate %s cannot be used with this key: %s", quoted(l, chain->text),
                               fault);
-        else if (file_is_public(loader_path(l, key->text).data))
+        else if (key_is_path && file_is_public(loader_path(l, key->text).data))
                 setting_warning(l, key, "web.private_key %s is readable by all users on this machine; restrict its permissions",
                                 quoted(l, key->text));
         l->config->web.certificate = found;
