@@ -111,7 +111,7 @@ class MarkedCompany(Shop):
         self.main["customer_messages"]["per_address"] = 20
         self.files["sources.d/survey.conf"]["source.fields"]["order"]["in_alerts"] = bool(in_room)
         self.receivers.http(CHATS[0].path, CHATS[0].yes)
-        self.main["web"]["user_header"] = HEADER
+        self.main["web"] |= {"user_header": HEADER, "require_login": False}     # links are tested without a login too
         self.main["reports"] |= {"case_readers": ["carl"], "second_score": "90 days"}
         self.main |= {"pilot": {}, "signals": {"tell": ["ines"]},
                       "routes": ({"when": "exists territory", "owner": "territory", "inform": ["ivo"]}, {"owner": "cara"}),

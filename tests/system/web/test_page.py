@@ -308,7 +308,7 @@ def test_the_board_has_the_figures_of_status_and_is_for_those_above(env: Env) ->
 
 
 def test_who_comes_through_the_companys_login_has_their_cases_at_once(env: Env) -> None:
-    _, _, ana = opened(env, web={"user_header": "X-Auth-Request-Email"})
+    _, _, ana = opened(env, web={"user_header": "X-Auth-Request-Email", "require_login": False})
     start = Phone(f"{ana.url.rpartition('/c/')[0]}/")
     answer = start.ask(**{"X-Auth-Request-Email": "ANA@example.com"})
     assert answer.status == 303

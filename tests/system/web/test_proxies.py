@@ -164,7 +164,7 @@ def test_the_manuals_examples_serve_each_host_its_pages_and_log_no_link(env: Env
 def test_the_examples_of_0_4_keep_working_and_an_open_customers_host_is_closed_or_found(env: Env) -> None:
     staff, by_nginx, by_caddy = free_port(), free_port(), free_port()
     shop = Shop(env, url=f"http://localhost:{by_caddy}")
-    shop.main["web"] |= {"url": (url := f"http://127.0.0.1:{staff}"), "user_header": HEADER}
+    shop.main["web"] |= {"url": (url := f"http://127.0.0.1:{staff}"), "user_header": HEADER, "require_login": False}
     shop.start(complaint("Marta", "ana", mail="marta@example.org"))
     nginx = "".join(f"server {{ listen 127.0.0.1:{port}; {lines} }}\n" for port, lines in ((staff, NGINX_SSO_0_4), (by_nginx, NGINX_0_4)))
     with running("nginx", nginx, shop, staff), running("caddy", f"{{\n}}\nhttp://localhost:{by_caddy} {{\n{CADDY_0_4}\n}}\n", shop, by_caddy):
