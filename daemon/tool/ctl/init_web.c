@@ -8,7 +8,6 @@
 #include "base/clock.h"
 #include "config/syntax.h"
 #include "deliver/address.h"
-#include "init_certificate.h"
 #include "init_secret.h"
 
 enum {
@@ -102,7 +101,7 @@ static bool listen_ask(InitPrompt *p, HostAddresses host, InitAnswers *a)
         int64_t port;
         if (p->args->listen.data)
                 return prompt_ask(p, &LISTEN, p->args->listen, &a->listen);
-        if (a->is_container || !(url.is_plain_http || init_host_is_ip_address(url.host)))
+        if (a->is_container || !(url.is_plain_http || host_is_ip_address(url.host)))
                 return true;
         if (url.is_loopback && listen_is_good(url.authority)) {
                 a->listen = arena_text(p->q->arena, url.authority);
@@ -120,7 +119,7 @@ static bool listen_ask(InitPrompt *p, HostAddresses host, InitAnswers *a)
 static bool needs_certificate(const InitAnswers *a)
 {
         const InitUrl url = init_url_split(a->url), listen = init_url_split(a->listen);
-        if (a->is_container || url.is_plain_http || !init_host_is_ip_address(url.host))
+        if (a->is_container || url.is_plain_http || !host_is_ip_address(url.host))
                 return false;
         const bool is_reachable = url.is_loopback || !listen.is_loopback;
         return is_reachable && text_equal(url.port, listen.port);
@@ -143,7 +142,12 @@ bool init_web_ask(InitPrompt *p, InitAnswers *a)
                 return false;
         if (!needs_certificate(a))
                 return true;
-        return init_certificate_create(p->q, init_url_split(a->url).host, clock_wall(), &a->certificate);
+        const char *fault =
+                certificate_create_self_signed(init_url_split(a->url).host, clock_wall(), arena, &a->certificate);
+        if (fault)
+                return request_fail(p->q, ERROR_CANNOT_CREATE, "could not create a certificate for %s: %s", a->url.data,
+                                    fault);
+        return true;
 }
 
 bool init_web_is_exposed_without_proxy(const InitAnswers *a)
