@@ -461,7 +461,7 @@ static void row_copy(const CsvReader *c, Buffer *copy)
 }
 
 Text csv_copy_used_columns(Arena *arena, Text file, Text content, const CsvLayout *layout, const Setting *options,
-                           Report *report)
+                           Report *report, CsvTable *left_out)
 {
         CLEANUP(report_freep) Report *ignored = report_new();
         if (csv_read(arena, file, content, layout, options, ignored, &(CsvTable){ 0 }) < 0)
@@ -481,10 +481,13 @@ Text csv_copy_used_columns(Arena *arena, Text file, Text content, const CsvLayou
                 if (is_decoration(&c))
                         continue;
                 const char *fault = row_misfit(&c);
-                if (fault) /* Its cells may have shifted from an unused column into a used one. */
-                        report_warning(report, file, c.scan.row_line, "%s (the row is not copied)", fault);
-                else
+                if (!fault) {
                         row_copy(&c, &copy);
+                        continue;
+                }
+                /* The row's cells may have shifted from an unused column into a used one. */
+                left_out->rows = arena_grow(arena, left_out->rows, left_out->count, &left_out->capacity, sizeof(CsvRow));
+                left_out->rows[left_out->count++] = (CsvRow){ .line = c.scan.row_line, .fault = fault };
         }
         return buffer_text(&copy);
 }

@@ -205,8 +205,12 @@ Text init_table_copy(Arena *arena, const InitAnswers *a, ListId list, Text file,
         const Text content = list == LIST_PEOPLE ? a->people : a->territories;
         if (!content.data)
                 return TEXT_NONE;
-        const Text copy =
-                csv_copy_used_columns(arena, file, content, &layout, a->columns ? a->columns->parent : NULL, report);
+        CsvTable left_out = { 0 };
+        const Setting *options = a->columns ? a->columns->parent : NULL;
+        const Text copy = csv_copy_used_columns(arena, file, content, &layout, options, report, &left_out);
+        for (size_t i = 0; i < left_out.count; i++)
+                report_warning(report, file, left_out.rows[i].line, "%s (the row is not copied)",
+                               left_out.rows[i].fault);
         return copy.data ? copy : content;
 }
 

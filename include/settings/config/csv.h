@@ -53,9 +53,10 @@ typedef struct CsvHeader {
 /* How csv_read() would use the headings, also if it would refuse them. None if the file is no table. */
 CsvHeader csv_header_read(Arena *arena, Text content, const CsvLayout *layout, const Setting *options);
 
-/* Returns the table as UTF-8 CSV with only the columns and rows that csv_read() uses, and warns of faulty rows that it
- * leaves out. Returns TEXT_NONE, and reports nothing, if csv_read() refuses the table. */
+/* Returns the table as UTF-8 CSV with only the columns and rows that csv_read() uses. A row that does not fit the header
+ * is not copied; its line and fault are added to `left_out`. Returns TEXT_NONE, and reports nothing, if csv_read()
+ * refuses the table. */
 Text csv_copy_used_columns(Arena *arena, Text file, Text content, const CsvLayout *layout, const Setting *options,
-                           Report *report);
+                           Report *report, CsvTable *left_out);
 
 DateOrder csv_configured_date_order(const Setting *options);
