@@ -36,6 +36,11 @@ static Text visible_owners_json(const CaseQuery *query, Case example, Arena *are
                 if (case_is_visible(query, &example))
                         json_put_text(&w, example.owner);
         }
+        for (size_t i = 0; roster->leavers && i < roster->leavers->person_count; i++) {
+                example.owner = roster->leavers->persons[i].id;
+                if (case_is_visible(query, &example))
+                        json_put_text(&w, example.owner);
+        }
         json_close(&w, ']');
         return buffer_text(&b);
 }

@@ -112,9 +112,7 @@ static AccessLevel access_level_for_owner(const Principal *p, Text owner)
                 return ACCESS_FULL;
         if (!principal_supervises(p, owner))
                 return ACCESS_NONE;
-        Party party = roster_party(&p->config->roster, owner, p->now);
-        if (!party_is_somebody(party))
-                party.person = roster_person_last(&p->config->roster, owner, p->now);
+        const Party party = roster_party_or_leaver(&p->config->roster, owner, p->now);
         /* The catch-all owner may be asked to call any customer, so nothing is hidden from them. */
         return p->is_catch_all || party_is_led_by(party, &p->teams) ? ACCESS_FULL : ACCESS_PARTIAL;
 }

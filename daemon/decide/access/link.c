@@ -106,6 +106,9 @@ bool access_has_to_answer(const Subject *s, Text person)
 RecipientKind access_role(const Subject *s, Text person)
 {
         const Party owner = s->scene.owner, catch_all = s->scene.catch_all;
+        /* The catch-all stands in for a leaver, but the leaver's closed cases remain those of their team. */
+        const Party last = roster_party_or_leaver(s->scene.roster, s->c.owner, s->scene.now);
+        const bool has_left = last.person && !roster_person(s->scene.roster, s->c.owner, s->scene.now);
         const struct {
                 bool holds;
                 RecipientKind role;
@@ -114,6 +117,8 @@ RecipientKind access_role(const Subject *s, Text person)
                 { is_or_stands_in_for(s, person, roster_manager(s->scene.roster, owner, s->scene.now)),
                   RECIPIENT_MANAGER },
                 { is_or_stands_in_for(s, person, party_director(owner)), RECIPIENT_DIRECTOR },
+                { has_left && is_or_stands_in_for(s, person, party_manager(last)), RECIPIENT_MANAGER },
+                { has_left && is_or_stands_in_for(s, person, party_director(last)), RECIPIENT_DIRECTOR },
                 { owner.person && text_equal(owner.person->delegate, person), RECIPIENT_DELEGATE },
                 { text_equal(party_id(catch_all), person) || group_has(catch_all.group, person), RECIPIENT_CATCH_ALL },
                 { has_follow_up(s, person), RECIPIENT_PERSON },

@@ -262,7 +262,7 @@ Text wording_cover(Arena *arena, const Roster *roster, const Person *reader, Cov
         };
         if (cover.why == COVER_NONE || !reader)
                 return TEXT_NONE;
-        const Person *other = roster_person_last(roster, cover.of, now);
+        const Person *other = roster_party_or_leaver(roster, cover.of, now).person;
         const Text who = other ? party_name((Party){ other }) : person_label(roster, cover.of, arena);
         Text name = grapheme_isolate(arena, grapheme_excerpt(arena, who, 40));
         return phrase_with(arena, language_find(reader->language),

@@ -392,17 +392,23 @@ bool roster_has_unit(const Roster *roster, Text unit)
         return false;
 }
 
+Party roster_party_or_leaver(const Roster *roster, Text id, WallTime at)
+{
+        Party party = roster_party(roster, id, at);
+        if (!party_is_somebody(party))
+                party.person = roster_person_last(roster, id, at);
+        if (!party_is_somebody(party) && roster->leavers)
+                party.person = roster_person_last(roster->leavers, id, at);
+        return party;
+}
+
 bool roster_is_under(const Roster *roster, Text id, Text leader, WallTime at)
 {
         enum {
                 LEVELS_MAX = 8
         };
         for (int level = 0; level < LEVELS_MAX && id.data; level++) {
-                Party party = roster_party(roster, id, at);
-                if (!party_is_somebody(party))
-                        party.person = roster_person_last(roster, id, at);
-                if (!party_is_somebody(party) && roster->leavers)
-                        party.person = roster_person_last(roster->leavers, id, at);
+                const Party party = roster_party_or_leaver(roster, id, at);
                 if (!party_is_somebody(party))
                         return false;
                 if (text_equal(party_manager(party), leader) || text_equal(party_director(party), leader))

@@ -19,9 +19,7 @@ PageView page_view(Request *q, Session *session, WallTime now)
 
 Text page_name(const PageView *p, Text id)
 {
-        Party party = roster_party(&p->config->roster, id, p->now);
-        if (!party_is_somebody(party))
-                party.person = roster_person_last(&p->config->roster, id, p->now);
+        const Party party = roster_party_or_leaver(&p->config->roster, id, p->now);
         return party_is_somebody(party) ? party_name(party) : person_label(&p->config->roster, id, p->q->arena);
 }
 

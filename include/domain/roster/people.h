@@ -158,6 +158,8 @@ static inline bool party_includes(Party p, Text person)
 /* A person who is there, or a group with at least one member who is. */
 bool roster_can_tell(const Roster *roster, Party p, WallTime at);
 
+/* roster_party(), or else a leaver, even one whose row was deleted. Of a leaver, use only the name and the superiors. */
+Party roster_party_or_leaver(const Roster *roster, Text id, WallTime at);
 Party roster_owner(const Roster *roster, Text id, WallTime at); /* roster_party(), if it can be told */
 /* Always somebody, for the owner of the last route: once that person has left, their manager or director, or else
  * their last row. */

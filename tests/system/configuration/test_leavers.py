@@ -7,9 +7,11 @@ import re
 import sqlite3
 from contextlib import closing
 
+import pytest
 from delivery.test_customer_messages import DATABASES, Shop
 from harness.company import Company, complaint, day
 from harness.core import Env, eventually
+from harness.forms import Page
 from web.test_page import Phone, link_to
 
 from configuration.test_imports import hints, owners, reload, sent
@@ -104,3 +106,25 @@ def test_at_the_upgrade_a_large_change_waits_for_confirmation(env: Env, database
 def test_at_the_upgrade_a_small_change_applies(env: Env, database: str) -> None:
     shop = upgraded(env, database, "ana")
     eventually(lambda: owners(shop) == {1: "cara"}, "the case moves")
+
+
+@pytest.mark.parametrize("how", ["status", "until", "deleted"])
+def test_a_manager_keeps_the_closed_cases_of_a_leaver(env: Env, how: str) -> None:
+    company = Company(env).start(complaint("Marta", "ana", "The boiler leaks.", company="Hotel Sol"))
+    company.ctl("contact", 1, "--by", "ana", "--note", "A new valve")
+    company.ctl("close", 1, "--by", "ana", "--outcome", "recovered", "--cause", "billing")
+    url = company.page("joe", "cases", "state=closed").follow("Marta").url
+    if how == "deleted":
+        del company.people["ana"]
+    else:
+        company.people["ana"] |= {"status": "Terminated"} if how == "status" else {"until": day(-2)}
+    company.configure()
+    company.ctl("reload", "--yes")
+
+    text = Page(url).text
+    assert all(words in text for words in ("The boiler leaks.", "A new valve", "Ana Lima")), text
+    for reader in ("joe", "ines"):
+        assert "Marta" in company.page(reader, "cases", "state=closed&search=boiler").text
+    assert "Marta" in company.output("account", "Hotel Sol", "--for", "joe")
+    for reader in ("mia", "ben"):
+        assert "Marta" not in company.page(reader, "cases", "state=closed").text
