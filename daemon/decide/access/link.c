@@ -142,12 +142,10 @@ static bool was_claimed_from_group(const Principal *p, const EventRow *newest, i
         return before && before->event.owner_is_group && principal_has_owner_rights(p, before->event.owner);
 }
 
-/* Returns whether a route's `inform` or a step of the current escalation has named the message's recipient. Steps
- * that tell the owner or a superior name only a role. */
+/* Returns whether a route's `inform` or a step has named the message's recipient. Steps that tell the owner or a
+ * superior name only a role. */
 static bool names_recipient(const Subject *s, const Delivery *row)
 {
-        if (row->epoch != s->c.epoch)
-                return false;
         if (row->why == RECIPIENT_INFORM)
                 return true;
         if (delivery_step(row) < 0)
@@ -185,8 +183,9 @@ static bool intended_recipient_is_unreachable(const Txn *tx, const Delivery *for
 }
 
 /* Returns 1 if a notification gives the person a part in the case that no role shows: the configuration names them or
- * somebody for whom they stand in, or they have the open work of a colleague who cannot be notified. */
-static int is_involved_by_notification(const Txn *tx, const Subject *s, Text person)
+ * somebody for whom they stand in, or they have the open work of a colleague who cannot be notified. Being named counts
+ * only since `hand_over`, the sequence of the event that gave the case to its owner. */
+static int is_involved_by_notification(const Txn *tx, const Subject *s, Text person, int32_t hand_over)
 {
         Delivery *rows;
         const DeliveryFilter filter = { s->c.number, .limit = NOTIFICATIONS_MAX };
@@ -196,7 +195,7 @@ static int is_involved_by_notification(const Txn *tx, const Subject *s, Text per
                 if (!text_equal(row->recipient, person) || row->state == DELIVERY_DROPPED)
                         continue;
                 const Text intended = row->instead_of.data ? row->instead_of : person;
-                if (names_recipient(s, row) && is_or_stands_in_for(s, person, intended))
+                if (row->sequence >= hand_over && names_recipient(s, row) && is_or_stands_in_for(s, person, intended))
                         return 1;
                 if (row->instead_of.data && is_about_open_work(&s->c, row) &&
                     intended_recipient_is_unreachable(tx, row, rows, count))
@@ -215,13 +214,14 @@ static int is_involved(const Txn *tx, const Subject *s, const Principal *holder)
         if (has_follow_up(s, p.person) || access_decide(&p, OPERATION_SETTLE, &s->c) != ACCESS_NONE)
                 return 1;
 
-        r = is_involved_by_notification(tx, s, p.person);
-        if (r != 0)
-                return r;
-
         EventRow *events;
         const int count = store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &events);
-        return count < 0 ? count : was_claimed_from_group(&p, events, count);
+        if (count < 0)
+                return count;
+        if (was_claimed_from_group(&p, events, count))
+                return 1;
+        const EventRow *hand_over = events_last_owner(events, count);
+        return is_involved_by_notification(tx, s, p.person, hand_over ? hand_over->sequence : 0);
 }
 
 /* A delegate has that role at all times, but a part in the case only while they cover or a step names them. */
