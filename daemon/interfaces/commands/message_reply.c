@@ -353,6 +353,19 @@ static void refuse(MessageReply *r, const char *reason)
         say(r, reason, r->words.data ? PHRASE("The case has not changed.") : NULL);
 }
 
+static const char REASSIGNED[] = PHRASE("The case is now assigned to someone else.");
+
+/* Answers somebody who has no part in the case. The receipt gives only its number, because the customer's name may have
+ * been corrected since they had it. */
+static void outsider_answer(MessageReply *r, const char *reason)
+{
+        const Language *language = language_find(r->person->language);
+        const char *title = phrase(language, r->is_refused ? PHRASE("Nothing was recorded") : PHRASE("Your reply was saved"));
+        const Text sentence = arena_capital(r->arena, text_from(phrase(language, reason)));
+        r->said = arena_textf(r->arena, "%s (#%lld)\n" TEXT_F, title, (long long)r->case_number, TEXT_ARG(sentence)).data;
+        r->done(r);
+}
+
 /* The person's text is kept as a note even though the action that it asked for was refused. */
 static void act_failed(MessageReply *r)
 {
@@ -361,6 +374,8 @@ static void act_failed(MessageReply *r)
         r->refusal = request_refusal(&r->q).data;
         if (!r->is_put_off && r->is_theirs && r->words.len > 0 && (r->kind != REPLY_NOTE || r->outcome))
                 act_start(r, REPLY_NOTE, NULL, r->words, " note", on_kept);
+        else if (!r->is_theirs)
+                outsider_answer(r, r->refusal);
         else
                 refuse(r, r->refusal);
 }
@@ -485,13 +500,9 @@ static void call_time_read(MessageReply *r)
 static void on_reported(Request *q)
 {
         MessageReply *r = q->userdata;
-        const Language *language = language_find(r->person->language);
         r->is_put_off = is_temporary(q);
         r->is_refused = q->error != 0;
-        const char *title = phrase(language, r->is_refused ? PHRASE("Nothing was recorded") : PHRASE("Your reply was saved"));
-        r->said = arena_textf(r->arena, "%s (#%lld)\n%s", title, (long long)r->case_number,
-                              phrase(language, PHRASE("The case is now assigned to someone else."))).data;
-        r->done(r);
+        outsider_answer(r, REASSIGNED);
 }
 
 /* A former owner may have called without knowing of the hand-over. Closing is for the new owner, and an attempt must not
@@ -517,7 +528,7 @@ static bool may_report_call(const MessageReply *r)
 
 int64_t message_reply_receipt_case(const MessageReply *r)
 {
-        return r->is_report ? 0 : r->case_number;
+        return r->is_report || (r->is_refused && !r->is_theirs) ? 0 : r->case_number;
 }
 
 void message_reply_act(MessageReply *r)
@@ -532,7 +543,7 @@ void message_reply_act(MessageReply *r)
         }
         r->is_refused = !r->is_theirs && r->kind != REPLY_UNDO; /* of "not mine" */
         if (r->is_refused)
-                refuse(r, PHRASE("the case is now assigned to someone else"));
+                outsider_answer(r, REASSIGNED);
         else if (r->kind == REPLY_NOTE && r->outcome)
                 close_start(r, intent.note);
         else if (ACTS[r->kind].command == COMMAND_MARK && intent.note.data) /* a mark has the customer's words as its note */

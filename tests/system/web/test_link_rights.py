@@ -11,7 +11,7 @@ from harness.core import Env, eventually
 from harness.forms import Page
 from replies.test_cover import BEN, MARTA, Office
 
-CLEO, EVA = "cleo@example.com", "eva@example.com"
+ANA, CLEO, EVA = "ana@example.com", "cleo@example.com", "eva@example.com"
 
 
 def assert_has_no_rights(office: Office, mail: EmailMessage, who: str) -> None:
@@ -108,6 +108,26 @@ def test_whom_a_route_informs_keeps_partial_access(env: Env) -> None:
     assert "Marta" in page.text and MARTA not in page.body
     page.submit(result="recovered")
     eventually(lambda: shop.ctl("case", 1)["case"]["state"] == "closed", "Eva has closed the case")
+
+
+def test_an_informed_colleague_has_access_until_the_owner_changes(env: Env) -> None:
+    shop = Shop(env)
+    shop.main["routes"] = ({"when": "exists territory", "owner": "territory", "inform": ["eva"]}, {"owner": "cara"})
+    shop.start(complaint("Marta", "ana", mail=MARTA))
+    url = link(shop.mail(EVA, "Marta"))
+    shop.ctl("contact", 1, "--by", "ana")
+    shop.ctl("assign", 1, "--to", "ben", "--by", "joe")
+    assert "assigned to Ben Okoye" in Page(url).text and "Marta" not in Page(url).text
+
+
+@pytest.mark.parametrize("words", ["Close as lost", "undo"])
+def test_a_refused_reply_does_not_tell_a_former_owner_the_corrected_name(env: Env, words: str) -> None:
+    office = Office(env)
+    alert = office.mail(ANA, "Marta")
+    office.ctl("assign", 1, "--to", "ben", "--by", "joe")
+    office.ctl("correct", 1, "--by", "ben", "--name", "Marta Newname")
+    office.reply(alert, words)
+    assert "Newname" not in office.mail(ANA, "Nothing was recorded (#1)").as_string()
 
 
 def test_whoever_gets_the_work_of_an_unreachable_colleague_has_it_while_it_is_open(env: Env) -> None:
