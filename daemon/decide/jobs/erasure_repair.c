@@ -95,7 +95,9 @@ static int cases_step(Txn *tx, RepairProgress *p)
         if (count < 0)
                 return count;
         for (int i = 0; i < count; i++) {
+                const ArenaMark start = arena_mark(tx->arena);
                 const int r = case_erase_again(tx, &cases[i]);
+                arena_rewind(tx->arena, start);
                 if (r < 0)
                         return r;
         }
