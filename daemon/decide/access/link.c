@@ -386,22 +386,123 @@ static bool channel_is_listed_by_owner(const Channel *channel, const Roster *ros
         return channel_is_listed_by_person(channel, party.person);
 }
 
+/* Returns 1 if the case has belonged to people of the channel ever since the link's message, 0 if not, or a negative
+ * errno. A hand-over that was undone does not count. */
+static int case_has_stayed_in_channel(const Txn *tx, const Link *link, const Channel *channel, const Case *c)
+{
+        const Roster *roster = &tx->config->roster;
+        if (!channel_is_listed_by_owner(channel, roster, c->owner, tx->now))
+                return 0;
+
+        EventRow *newest;
+        const int count = store_events(tx->store, c->number, PAGE_ALL, tx->arena, &newest);
+        if (count < 0)
+                return count;
+        for (int i = 0; i < count; i++) {
+                const CaseEvent *e = &newest[i].event;
+                if (!e->owner.data || e->kind == EVENT_UNDO || events_is_undone(newest, i))
+                        continue;
+                if (!channel_is_listed_by_owner(channel, roster, e->owner, tx->now) &&
+                    !channel_is_listed_by_owner(channel, roster, e->owner, e->at))
+                        return 0;
+                if (newest[i].sequence <= link->sequence)
+                        break;
+        }
+        return 1;
+}
+
+/* Returns the open follow-up that the message is about, or NULL. */
+static const FollowUp *message_open_follow_up(const Case *c, const Delivery *row)
+{
+        if (delivery_is_help_request(row))
+                return follow_up_find(c->follow_ups, row->sequence);
+        if (!delivery_is_customer_note(row))
+                return delivery_follow_up(c, row);
+        const FollowUp *reply = follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
+        return reply && reply->number <= row->sequence ? reply : NULL;
+}
+
+static bool is_owners_superior(const Subject *s, Text person)
+{
+        const RecipientKind role = access_role(s, person);
+        return role == RECIPIENT_MANAGER || role == RECIPIENT_DIRECTOR || party_includes(s->scene.catch_all, person);
+}
+
+/* Returns the most that the message's purpose still justifies for `person`, for whom it was meant. */
+static AccessLevel message_purpose_level(const Subject *s, const Delivery *row, Text person)
+{
+        const FollowUp *work = message_open_follow_up(&s->c, row);
+        const bool has_ended = is_of_follow_up(row->message) ? !work : row->epoch != s->c.epoch;
+        if (has_ended || delivery_is_to_former_owner(row))
+                return ACCESS_NONE;
+        if (work && is_responsible_for_follow_up(s, person, work))
+                return ACCESS_FULL;
+
+        if (row->why == RECIPIENT_OWNER)
+                return party_includes(s->scene.owner, person) ? ACCESS_FULL : ACCESS_NONE;
+        if (row->why == RECIPIENT_MANAGER || row->why == RECIPIENT_DIRECTOR || row->why == RECIPIENT_CATCH_ALL)
+                return is_owners_superior(s, person) ? ACCESS_FULL : ACCESS_PARTIAL;
+        const bool is_named = names_recipient(s, row);
+        if (row->why == RECIPIENT_DELEGATE)
+                return is_named || is_or_stands_in_for(s, person, s->c.owner) ? ACCESS_FULL : ACCESS_NONE;
+        return is_named ? ACCESS_PARTIAL : ACCESS_NONE;
+}
+
+/* `rows` are all the notifications about the case. */
+static AccessLevel message_level(const Txn *tx, const Subject *s, const Delivery *row, const Delivery *rows, int count)
+{
+        const AccessLevel own = message_purpose_level(s, row, row->recipient);
+        if (!row->instead_of.data || own == ACCESS_FULL)
+                return own;
+        const bool still_covers = is_or_stands_in_for(s, row->recipient, row->instead_of) ||
+                                  intended_recipient_is_unreachable(tx, row, rows, count);
+        return still_covers ? message_purpose_level(s, row, row->instead_of) : ACCESS_NONE;
+}
+
+/* Finds the most that the link's own message still justifies. One event may cause several messages with the same
+ * link. */
+static int team_link_message_level(const Txn *tx, const Link *link, const Subject *s, AccessLevel *ret)
+{
+        Delivery *rows;
+        const DeliveryFilter filter = { s->c.number, .limit = NOTIFICATIONS_MAX };
+        const int count = store_deliveries(tx->store, &filter, tx->arena, &rows);
+        if (count < 0)
+                return count;
+
+        AccessLevel best = ACCESS_NONE;
+        for (int i = 0; i < count && best != ACCESS_FULL; i++) {
+                const Delivery *row = &rows[i];
+                const bool carries_link = row->sequence == link->sequence && text_equal(row->channel, link->team) &&
+                                          text_equal(row->recipient, link->person);
+                const AccessLevel level = carries_link ? message_level(tx, s, row, rows, count) : ACCESS_NONE;
+                if (level != ACCESS_NONE)
+                        best = level;
+        }
+        *ret = best;
+        return 0;
+}
+
 static int team_principal_restrict(const Txn *tx, const Link *link, Subject *s, Principal *p)
 {
         const Roster *roster = &tx->config->roster;
         const Channel *channel = config_channel(tx->config, link->team);
-        if (channel_is_listed_by_owner(channel, roster, s->c.owner, p->now))
-                return 0;
-        int r = 0;
+        int r = case_has_stayed_in_channel(tx, link, channel, &s->c);
+        if (r != 0)
+                return MIN_OF(r, 0);
+
+        AccessLevel level = ACCESS_NONE;
+        if (channel_is_listed_by_person(channel, roster_person(roster, link->person, p->now)))
+                r = team_link_message_level(tx, link, s, &level);
+
         const Principal recipient = principal_at_work(tx->session, link->person, p->now);
         const CaseLink own = { &recipient, &s->c, access_role(s, link->person) };
         bool opens = false;
         int32_t history_end = 0;
-        if (channel_is_listed_by_person(channel, roster_person(roster, link->person, p->now)))
+        if (r >= 0 && level != ACCESS_NONE)
                 r = access_link_opens(tx->session, &own, tx->arena, &opens);
         if (r >= 0 && opens)
                 r = access_history_end(tx->store, &own, tx->arena, &history_end);
-        p->is_summary |= own.role == RECIPIENT_INFORM;
+        p->is_summary |= level != ACCESS_FULL || own.role == RECIPIENT_INFORM;
         if (history_end != INT32_MAX)
                 p->linked_case = 0;
         return r;

@@ -47,6 +47,7 @@ int access_history_end(Store *store, const CaseLink *link, Arena *arena, int32_t
 /* Returns the principal for the holder of a team link who claims to be `actor`. Unless `actor` belongs to the
  * channel, the principal can only read. */
 Principal principal_of_team_link(const Config *config, const Link *link, Text actor, WallTime now);
-/* Restricts a principal from principal_of_team_link() if the case's owner is outside the channel. The link then opens no
- * more than its recipient's personal link would, and nothing once the recipient has left the channel. */
+/* Restricts a principal from principal_of_team_link() unless the case has belonged to people of the channel ever since
+ * the link's message. The link then opens the case only while the work or role for which that message was sent lasts,
+ * no further than its recipient's personal link would, and not at all once the recipient has left the channel. */
 int access_team_narrow(Session *session, const Link *link, Arena *arena, Principal *p) MUST_CHECK;
