@@ -17,10 +17,32 @@ bool address_is_former(const Session *session, const Person *person)
         return change && !email_addresses_match(change->address, person->email);
 }
 
+static bool link_precedes_change(const Link *link, const AddressChange *change)
+{
+        return change && wall_before(wall_sub(link->until, LINK_LASTS), change->links_from);
+}
+
 bool link_has_ended_with_address(const Session *session, const Person *holder, const Link *link)
 {
-        const AddressChange *change = address_change_of(session, holder);
-        return change && wall_before(wall_sub(link->until, LINK_LASTS), change->links_from);
+        return link_precedes_change(link, address_change_of(session, holder));
+}
+
+/* A person's key has no colon. */
+Text team_address_key(Text channel, Arena *arena)
+{
+        return arena_join(arena, TEXT("channel:"), channel);
+}
+
+const AddressChange *address_change_of_team(const Session *session, Text channel, Arena *scratch)
+{
+        const Text key = team_address_key(channel, scratch);
+        const AddressChange *change = address_changes_find(session_address_changes(session), key);
+        return change && wall_is_set(change->links_from) ? change : NULL;
+}
+
+bool team_link_has_ended(const Session *session, const Link *link, Arena *scratch)
+{
+        return link_precedes_change(link, address_change_of_team(session, link->team, scratch));
 }
 
 Text reply_address_signer(const Session *session, const Person *person, Arena *arena)

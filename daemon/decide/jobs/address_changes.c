@@ -1,8 +1,10 @@
 #include "jobs/address_changes.h"
 
+#include "access/link_address.h"
 #include "case/delivery_key.h"
 #include "case/substitute.h"
 #include "cluster/cluster.h"
+#include "config/team_channel.h"
 #include "outbox/outbox.h"
 #include "store/case_scan.h"
 #include "store/cases.h"
@@ -26,17 +28,17 @@ static int changes_save(Txn *tx, AddressChanges all)
 
 /* ---- recording --------------------------------------------------------------------------------------------------- */
 
-/* `last` is the person's previous change, or NULL. */
-static AddressChange change_new(const Person *person, const AddressChange *last, WallTime now)
+/* `last` is the previous change with this key, or NULL. */
+static AddressChange change_new(Text key, Text address, const AddressChange *last, WallTime now)
 {
         const WallTime after = last ? wall_later(now, last->links_from) : now;
-        return (AddressChange){ .key = person_key(person),
-                                .address = person->email,
+        return (AddressChange){ .key = key,
+                                .address = address,
                                 .changed_at = now,
                                 .links_from = { (after.us / SPAN_MINUTE.us + 1) * SPAN_MINUTE.us } };
 }
 
-int address_changes_record(Txn *tx, const Roster *roster, const JsonValue *previous)
+static int personal_changes_record(Txn *tx, const Roster *roster, const JsonValue *previous)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1024);
         AddressChanges stored;
@@ -59,13 +61,77 @@ int address_changes_record(Txn *tx, const Roster *roster, const JsonValue *previ
 
                 has_changed = true;
                 if (last) {
-                        *last = change_new(person, last, tx->now);
+                        *last = change_new(person_key(person), person->email, last, tx->now);
                         continue;
                 }
                 all.items = arena_grow(arena, all.items, all.count, &capacity, sizeof(AddressChange));
-                all.items[all.count++] = change_new(person, NULL, tx->now);
+                all.items[all.count++] = change_new(person_key(person), person->email, NULL, tx->now);
         }
         return has_changed ? changes_save(tx, all) : 0;
+}
+
+/* Returns the keys of the people who list the channel now, one on each line. */
+static Text channel_members_text(const Roster *roster, const Channel *channel, WallTime now, Arena *arena)
+{
+        Buffer b = buffer_in(arena);
+        for (const Person *p = roster->persons; p < roster->persons + roster->person_count; p++)
+                if (channel_is_listed_by_person(channel, p) && roster_person(roster, p->id, now) == p)
+                        buffer_putf(&b, TEXT_F "\n", TEXT_ARG(person_key(p)));
+        return b.len > 0 ? buffer_text(&b) : TEXT("");
+}
+
+static bool channel_has_lost_member(const Roster *roster, const Channel *channel, Text former_members, WallTime now)
+{
+        for (Text key; former_members.len > 0 && text_split(&former_members, '\n', &key);)
+                if (!channel_is_listed_by_person(channel, roster_person(roster, roster_id_of_key(roster, key), now)))
+                        return true;
+        return false;
+}
+
+/* Keeps the members of each team channel up to date, and records a change if one of them has left. Returns 1 if it has
+ * saved anything, 0 if not, or a negative errno. */
+static int team_changes_record(Txn *tx, const Config *config)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(1024);
+        AddressChanges stored;
+        int r = changes_load(tx->store, arena, &stored);
+        if (r < 0)
+                return r;
+
+        AddressChanges all = stored;
+        size_t capacity = all.count;
+        bool has_changed = false;
+        for (const Channel *channel = config->channels; channel < config->channels + config->channel_count; channel++) {
+                if (!channel->is_team)
+                        continue;
+                const Text key = team_address_key(channel->name, arena);
+                const Text members = channel_members_text(&config->roster, channel, tx->now, arena);
+                /* Only the entries that were stored are sorted. */
+                AddressChange *last = address_changes_find((AddressChanges){ all.items, stored.count }, key);
+                if (last && text_equal(last->address, members))
+                        continue;
+
+                has_changed = true;
+                if (!last) {
+                        all.items = arena_grow(arena, all.items, all.count, &capacity, sizeof(AddressChange));
+                        last = &all.items[all.count++];
+                        *last = (AddressChange){ .key = key };
+                } else if (channel_has_lost_member(&config->roster, channel, last->address, tx->now)) {
+                        *last = change_new(key, members, last, tx->now);
+                }
+                last->address = members;
+                last->is_announced = true; /* A list of everybody's work would flood the channel. */
+        }
+        if (!has_changed)
+                return 0;
+        r = changes_save(tx, all);
+        return r < 0 ? r : 1;
+}
+
+int address_changes_record(Txn *tx, const Config *config, const JsonValue *previous)
+{
+        const int r = team_changes_record(tx, config);
+        return r < 0 ? r : personal_changes_record(tx, &config->roster, previous);
 }
 
 static bool roster_has_dated_address_change(const Roster *roster)
@@ -88,7 +154,7 @@ static int dated_changes_record(Txn *tx)
         const JsonValue *loaded = NULL;
         if (json_read_in(arena, config->known_people, &loaded) != JSON_FAULT_NONE)
                 return 0;
-        const int r = address_changes_record(tx, &config->roster, loaded);
+        const int r = personal_changes_record(tx, &config->roster, loaded);
         return r < 0 ? r : session_reload(tx->session, STALE_ADDRESSES);
 }
 
@@ -190,6 +256,23 @@ static int changes_announce(Txn *tx)
 
 int address_changes_follow(Txn *tx)
 {
-        const int r = dated_changes_record(tx);
+        int r = team_changes_record(tx, tx->config);
+        if (r > 0)
+                r = session_reload(tx->session, STALE_ADDRESSES);
+        if (r >= 0)
+                r = dated_changes_record(tx);
         return r < 0 ? r : changes_announce(tx);
+}
+
+WallTime address_changes_next_joiner(const Config *config, WallTime after)
+{
+        const Roster *roster = &config->roster;
+        WallTime next = WALL_NEVER;
+        for (const Person *p = roster->persons; p < roster->persons + roster->person_count; p++)
+                for (size_t i = 0; i < p->channel_count && wall_before(after, p->from); i++) {
+                        const Channel *channel = config_channel(config, p->channels[i]);
+                        if (channel && channel->is_team)
+                                next = wall_earlier(next, p->from);
+                }
+        return next;
 }

@@ -160,6 +160,7 @@ static int round_end(Txn *tx, RosterJob *job)
         const Roster *roster = &tx->config->roster;
         job->after = (CasePlace){ 0 };
         job->at = absences_next_change(session_absences(tx->session), job->began_at);
+        job->at = wall_earlier(job->at, address_changes_next_joiner(tx->config, job->began_at));
         for (size_t i = 0; i < roster->person_count; i++)
                 if (wall_before(job->began_at, roster->persons[i].until))
                         job->at = wall_earlier(job->at, roster->persons[i].until);

@@ -107,6 +107,12 @@ static CaseId delivery_stable_id(const Delivery *row, const About *about)
 
 static void about_add_address_change(const Txn *tx, const Delivery *row, About *about)
 {
+        if (about->channel->is_team) {
+                const AddressChange *departure = address_change_of_team(tx->session, about->channel->name, tx->arena);
+                about->links_from = departure ? departure->links_from : WALL_NONE;
+                return;
+        }
+
         const AddressChange *change = about->customer ? NULL : address_change_of(tx->session, about->reader);
         if (!change)
                 return;

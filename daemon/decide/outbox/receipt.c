@@ -1,7 +1,8 @@
-/* receipt.c - queues the messages that answer a person: the receipt for their reply, and the sign-in link that they have
- * asked for. Each has a transaction of its own. */
+/* receipt.c - queues the messages that answer a person: the receipt for their reply, and the sign-in or team link that
+ * they have asked for. Each has a transaction of its own. */
 #include <errno.h>
 
+#include "access/link.h"
 #include "access/link_address.h"
 #include "case/delivery_key.h"
 #include "cluster/cluster.h"
@@ -87,5 +88,51 @@ int outbox_send_link(Session *session, Text person, Text expired, WallTime now)
         const AddressChange *change = address_change_of(session, txn_recipient(&tx, &row));
         row.epoch = change ? (int32_t)(change->links_from.us / SPAN_MINUTE.us) : 0;
         r = outbox_enqueue_plain(&tx, &row);
+        return cluster_end(&tx, r);
+}
+
+/* Returns 1 if the link would open a case that has open work, 0 if not, or a negative errno. */
+static int team_link_is_needed(const Txn *tx, const Link *link)
+{
+        Case c;
+        Principal p = principal_of_team_link(tx->config, link, TEXT_NONE, tx->now);
+        int r = access_team_narrow(tx->session, link, tx->arena, &p);
+        if (r >= 0)
+                r = store_case_load(tx->store, link->case_number, tx->arena, &c);
+        if (r < 0)
+                return r == -ENOENT ? 0 : r;
+        const bool has_open_work = c.state != CASE_CLOSED || c.follow_ups.count > 0;
+        return has_open_work && !case_is_forgotten(&c) && access_decide(&p, OPERATION_READ_CASES, &c) != ACCESS_NONE;
+}
+
+static int team_link_enqueue(Txn *tx, const Link *ended, Text token)
+{
+        const AddressChange *departure = address_change_of_team(tx->session, ended->team, tx->arena);
+        const int is_needed = departure ? team_link_is_needed(tx, ended) : 0;
+        if (is_needed <= 0)
+                return is_needed;
+
+        const Text scope = arena_textf(tx->arena, "%lld %lld %d " TEXT_F, (long long)departure->links_from.us,
+                                       (long long)ended->case_number, ended->is_summary, TEXT_ARG(link_holder(ended)));
+        Delivery row = {
+                .epoch = (int32_t)zone_day(tx->config->zone, tx->now),
+                .key = delivery_key_of_team_link(scope),
+                .sequence = (int32_t)ended->case_number,
+                .recipient = arena_join(tx->arena, TEXT("channel:"), ended->team),
+                .why = RECIPIENT_CHANNEL,
+                .message = MESSAGE_LINK,
+                .note = token,
+                .due_at = tx->now,
+        };
+        const Channel *channel = outbox_first_channel(tx, &row);
+        return channel ? outbox_store_pending(tx, &row, channel) : 0;
+}
+
+int outbox_send_team_link(Session *session, const Link *ended, Text token, WallTime now)
+{
+        Txn tx = txn_new(session, session_scratch(session), now);
+        int r = cluster_begin(&tx);
+        if (r >= 0)
+                r = team_link_enqueue(&tx, ended, token);
         return cluster_end(&tx, r);
 }

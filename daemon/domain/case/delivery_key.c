@@ -25,6 +25,11 @@ DeliveryKey delivery_key_of_sign_in_link(WallTime now, Span period)
         return (DeliveryKey){ RUNG_OF_LINKS, (int32_t)(now.us / period.us) };
 }
 
+DeliveryKey delivery_key_of_team_link(Text scope)
+{
+        return (DeliveryKey){ RUNG_OF_TEAM_LINKS, (int32_t)(text_hash(scope) & INT32_MAX) };
+}
+
 DeliveryKey delivery_key_of_digest(int64_t digest)
 {
         return (DeliveryKey){ RUNG_OF_DIGESTS, (int32_t)digest };

@@ -55,6 +55,16 @@ static int links_for_address_enqueue(Session *session, Text address, WallTime no
         return 0;
 }
 
+/* The new link goes to the team channel, so a stranger who asks for it gains nothing. */
+static int team_link_request(const Visit *v, Session *session, WallTime now)
+{
+        Link link = v->link;
+        const int r = v->kind->resolve(session_store(session), &link, v->q.arena);
+        if (r < 0)
+                return r == -ESTALE ? 0 : r;
+        return outbox_send_team_link(session, &link, v->request->path, now);
+}
+
 /* Queues a new link for the holder of the expired link, or for everybody with the posted email address. A link goes
  * only to its holder, and the response does not reveal whether they exist. */
 static void new_link_enqueue(Request *q, Session *session, WallTime now)
@@ -63,6 +73,8 @@ static void new_link_enqueue(Request *q, Session *session, WallTime now)
         int r = 0;
         if (!v->kind)
                 r = links_for_address_enqueue(session, text_trim(web_field(v->request, "email")), now);
+        else if (v->link.team.data)
+                r = team_link_request(v, session, now);
         else if (roster_person(&session_config(session)->roster, q->caller, now))
                 r = outbox_send_link(session, q->caller, expired_link_url(v), now);
         (void)store_answered(q, session, r);
@@ -107,9 +119,11 @@ static void visit_context_load(Request *q, Session *session, WallTime now)
         Visit *v = q->userdata;
         Discontinuity restore;
         int64_t seen;
-        const bool is_personal_link = !v->link.is_stable && !v->link.team.data;
         const Person *holder = roster_person(&v->config->roster, v->link.person, now);
-        v->has_link_ended = is_personal_link && link_has_ended_with_address(session, holder, &v->link);
+        if (v->link.team.data)
+                v->has_link_ended = team_link_has_ended(session, &v->link, q->arena);
+        else
+                v->has_link_ended = !v->link.is_stable && link_has_ended_with_address(session, holder, &v->link);
         if (v->has_link_ended)
                 return;
 
@@ -190,6 +204,7 @@ static void reauthentication_page_respond(Visit *v, unsigned status, const char 
         Buffer b = buffer_in(v->request->arena);
         JsonWriter w = json_writer(&b);
         json_open(&w, '{');
+        json_field_bool(&w, "has_ended", v->has_link_ended);
         if (v->config->web.user_header.data)
                 json_members(&w, J_TEXT("login", login_url_and_return_cookie_make(v, tokenless_url(v))),
                              J_TEXT("address", tokenless_url(v)));
@@ -199,7 +214,8 @@ static void reauthentication_page_respond(Visit *v, unsigned status, const char 
         visit_notice_with_data(v, status, what, buffer_text(&b));
 }
 
-/* Offers a new link in place of one that has expired, or has ended with its holder's former address. */
+/* Offers a new link in place of one that has expired, or has ended with its holder's former address or with somebody's
+ * departure from its team channel. */
 static void expired_link_serve(Visit *v)
 {
         v->is_signed_in = v->is_verified = false;
@@ -265,7 +281,7 @@ static void personal_link_serve(Visit *v, const Person *holder, LinkState state)
                 authenticated_visit_start(v);
 }
 
-/* A team link signs nobody in, and cannot be renewed. */
+/* A team link signs nobody in, and cannot be renewed once it has expired. */
 static void team_link_serve(Visit *v, LinkState state)
 {
         if (state == LINK_EXPIRED) {

@@ -410,6 +410,18 @@ static FactTable summary_put(const Delivery *d, Facts *facts, Arena *arena)
         return table;
 }
 
+/* Anybody who has an ended link can cause this message, so it names no customer and mentions nobody. */
+static Wording team_link_wording(const Delivery *d, Facts facts, Arena *arena)
+{
+        const Text number = arena_textf(arena, "%d", (int)d->sequence);
+        const Text title = phrase_with(arena, facts.language, PHRASE("New link for case #%number%"), { "number", number });
+        const char *reason = phrase(facts.language, PHRASE("Somebody asked for this link because an earlier one no longer works."));
+        Delivery notice = *d;
+        notice.message = facts.message = MESSAGE_SIGNAL;
+        facts.note = arena_join(arena, title, TEXT("\n"), text_from(reason));
+        return wording_make(&facts, template_of(&notice), arena);
+}
+
 static Facts customer_facts(const Delivery *d, WallTime now)
 {
         const About *about = d->about;
@@ -481,6 +493,8 @@ Wording delivery_wording(const Delivery *d, WallTime now, Arena *arena)
         }
         if (d->message == MESSAGE_TEST && d->about->channel->is_team && d->about->reader && channel_mention_rules(d->about->channel))
                 facts.note = mention_test_note(d->about, arena);
+        if (delivery_is_team_link(d))
+                return team_link_wording(d, facts, arena);
         Wording wording = wording_make(&facts, template_of(d), arena);
         if (entries.count > 0 && facts.has_full_layout) {
                 wording.table = entries;

@@ -49,8 +49,21 @@ WallTime delivery_link_issue_time(const Delivery *d, WallTime at)
         return wall_later(at, d->about->links_from);
 }
 
+/* Only the expiry is new, so the link opens no more than the ended one did. */
+static Text team_link_renew(const Delivery *d, Arena *arena)
+{
+        Link link;
+        if (link_read_team(d->about->config, d->note, WALL_NEVER, arena, &link) == LINK_BAD)
+                return TEXT_NONE;
+        link.until = wall_add(delivery_link_issue_time(d, d->due_at), LINK_LASTS);
+        return link_url(&d->about->config->web, &link, arena);
+}
+
 Text delivery_link(const Delivery *d, Arena *arena)
 {
+        if (delivery_is_team_link(d))
+                return team_link_renew(d, arena);
+
         const About *about = d->about;
         const bool is_improvement = d->message == MESSAGE_IMPROVEMENT;
         const bool is_review = d->message == MESSAGE_REVIEW; /* a review's page is a list with one entry */

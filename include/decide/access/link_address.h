@@ -2,6 +2,7 @@
  * the former address may have been a stranger's. jobs/address_changes.h records the changes.
  *
  *     a page link       has ended if its expiry less LINK_LASTS is before AddressChange.links_from
+ *     a team link       likewise, but the change is that somebody has left its channel
  *     a chat button     has ended if its time of issue is before AddressChange.changed_at
  *     a reply address   has no room for a time, so its signature covers the time of the change
  *
@@ -23,6 +24,15 @@ bool address_is_former(const Session *session, const Person *person);
 
 /* Returns whether this personal page link was issued before the latest change of its holder's address. */
 bool link_has_ended_with_address(const Session *session, const Person *holder, const Link *link);
+
+/* Returns the AddressChange.key of a team channel. */
+Text team_address_key(Text channel, Arena *arena);
+
+/* Returns the latest departure from the team channel, or NULL if nobody has left it. */
+const AddressChange *address_change_of_team(const Session *session, Text channel, Arena *scratch);
+
+/* Returns whether somebody has left this team link's channel since the link was issued. */
+bool team_link_has_ended(const Session *session, const Link *link, Arena *scratch);
 
 /* Returns the Link.key with which the person's reply addresses for cases are signed. */
 Text reply_address_signer(const Session *session, const Person *person, Arena *arena);

@@ -18,6 +18,10 @@ int outbox_retry_failed(Session *session, Text channel, WallTime now, RetryCount
 int outbox_enable_channel(Session *session, Text channel, Text recipient) MUST_CHECK;
 /* Sends a person the link to their pages, at most once in ten minutes. */
 int outbox_send_link(Session *session, Text person, Text expired, WallTime now) MUST_CHECK; /* For `expired`, see link_renew(). */
+/* Posts a new link to the channel of an ended team link, whose text is `token`, if it would open a case that has open
+ * work. Does so at most once a day for each case, recipient and scope, unless the new link has ended too. */
+struct Link;
+int outbox_send_team_link(Session *session, const struct Link *ended, Text token, WallTime now) MUST_CHECK;
 /* Queues a receipt with the text `words` for a person's reply, on the type of channel that the reply came by. It is
  * sent once for each key. */
 int outbox_reply(Session *session, int64_t case_number, Text person, ReplyRoute route, Text key, Text words,

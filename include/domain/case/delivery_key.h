@@ -9,6 +9,7 @@
  *     caused by an event of its case    minus the event's sequence         by kind of Message: see the last section
  *     caused by neither                 RUNG_PLAIN                         its number, if it has one
  *     a sign-in link                    RUNG_OF_LINKS                      the period in which it was requested
+ *     a renewed team link               RUNG_OF_TEAM_LINKS                 a hash of what it opens; the epoch is the day
  *     a digest                          RUNG_OF_DIGESTS                    the digest's number
  *     a case's state, for a CRM         RUNG_OF_SYNC                       a counter of changes
  *     a list of a person's open work    RUNG_OF_WORK_LISTS                 the minute of their change of address
@@ -27,6 +28,7 @@ enum {
         RUNG_OF_DIGESTS = -3,
         RUNG_OF_SYNC = -4, /* CRM updates use epoch 0, which no other message about a case has. */
         RUNG_OF_WORK_LISTS = -5,
+        RUNG_OF_TEAM_LINKS = -6,
         RUNG_OF_SUMMARIES = -(1 << 27),
         RUNG_OF_CUSTOMERS = -(1 << 28),
         RUNG_OF_COVER = -(1 << 29),
@@ -53,6 +55,9 @@ DeliveryKey delivery_key_unique(void);
 
 /* Returns the key of a sign-in link. All requests within one period of this length get the same key. */
 DeliveryKey delivery_key_of_sign_in_link(WallTime now, Span period);
+
+/* Returns the key of a renewed team link. Links with the same `scope` get the same key. */
+DeliveryKey delivery_key_of_team_link(Text scope);
 
 DeliveryKey delivery_key_of_digest(int64_t digest);
 DeliveryKey delivery_key_of_sync(void);
@@ -131,6 +136,12 @@ static inline bool delivery_is_computed_line(const Delivery *d)
 static inline bool delivery_is_work_list(const Delivery *d)
 {
         return d->case_number == 0 && d->rung == RUNG_OF_WORK_LISTS;
+}
+
+/* Returns whether the delivery renews a team link. Its note is the ended token, and its sequence the case's number. */
+static inline bool delivery_is_team_link(const Delivery *d)
+{
+        return d->message == MESSAGE_LINK && d->rung == RUNG_OF_TEAM_LINKS;
 }
 
 /* Returns whether a reader connection writes the message's content after it was handed out: see AboutDigest. */

@@ -16,7 +16,10 @@ int store_owner_after(Store *store, Text owner, Arena *arena, Text *ret) MUST_CH
 /* Counts the owner's live cases that wait for a call, up to `max`. */
 int store_owner_load(Store *store, Text owner, int64_t max, int64_t *ret) MUST_CHECK;
 
-/* The latest change of a person's email address. A person whose address has never changed has none. */
+/* The latest change of a person's email address. A person whose address has never changed has none.
+ *
+ * A team channel has an entry too, because its readers are its address. The key is "channel:NAME", `address` has the
+ * keys of its current members, one on each line, and the times are those of the latest departure, or unset. */
 typedef struct AddressChange {
         Text key;     /* The result of person_key(), which outlasts a change of the person's ID. */
         Text address; /* The new address; it may be empty. */

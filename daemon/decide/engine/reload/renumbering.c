@@ -62,7 +62,7 @@ int renumbering_apply(Txn *tx, const Config *config)
                 return 0;
         if (!stored.data || json_read_in(arena, stored, &record) != JSON_FAULT_NONE)
                 record = NULL;
-        r = address_changes_record(tx, &config->roster, record);
+        r = address_changes_record(tx, config, record);
         if (r < 0)
                 return r;
         Rename *renames = arena_array(arena, Rename, json_count(record) + RESERVED_ID_COUNT);
