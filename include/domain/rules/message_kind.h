@@ -99,7 +99,7 @@ typedef struct MessageKind {
         X(NO_SECOND_CALL, "no-second-call", "complaint during the contact cooldown", NULL, LIST_OF_UPDATES, \
           KIND_IS_NEWS | KIND_IS_POSTSCRIPT | KIND_OUTLASTS_CONTACT) \
         X(HANDED_ON, "handed-on", "notice to somebody who has left", "cases.handed-on", LIST_KIND_MAX, \
-          KIND_NO_CASE) \
+          KIND_NO_CASE | KIND_IS_PRIVATE) \
         X(LIST, "list", "grouped notification", NULL, LIST_KIND_MAX, \
           KIND_NO_CASE | KIND_FOR_ROOMS | KIND_FOR_TEAMS) \
         X(THANKS, "thanks", "promoter to thank", "promoter", LIST_OF_THANKS, \

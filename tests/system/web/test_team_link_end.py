@@ -158,3 +158,17 @@ def test_no_new_link_is_posted_for_work_that_has_ended(env: Env) -> None:
         assert Page(link).submit(result="new-link").status == 200
     team.settle()
     assert not team.messages("New link")
+
+
+def test_a_leavers_notice_never_goes_to_the_room(env: Env) -> None:
+    team = Team(env)
+    team.people = {who: row | {"until": ""} for who, row in team.people.items()}
+    team.people["ana"]["channels"] = "room hook-ana"
+    team.start(complaint("Marta", "ana"), complaint("Olga", "dan"))
+    for who in "ana", "dan":
+        team.people[who]["until"] = day(-2)
+    reload(team)
+    eventually(lambda: team.messages("cases.handed-on", "/hook/ana"), "Ana is told privately")
+    eventually(lambda: team.ctl("case", 2)["case"]["owner"] != "dan", "Dan's case is reassigned")
+    team.settle()
+    assert not team.messages("last day") and not team.messages("private notification")

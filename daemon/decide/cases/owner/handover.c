@@ -1,6 +1,7 @@
 /* handover.c - a case whose owner is no longer there goes to whom the routes name today (promise S3); that of
  * somebody who is away goes to who stands in, and comes back if the policy says so. */
 #include "case/delivery_key.h"
+#include "config/team_channel.h"
 #include "case/follow_up.h"
 #include "case/substitute.h"
 #include "cases/actions.h"
@@ -97,7 +98,7 @@ void handover_recheck(Txn *tx, const Case *before, const Case *after)
 static int leaver_tell(Txn *tx, Text id)
 {
         const Person *p = roster_person_last(&tx->config->roster, id, tx->now);
-        if (!p || p->channel_count == 0)
+        if (!p || p->channel_count == 0 || person_is_team_only(tx->config, p))
                 return 0;
         Delivery row = {
                 .key = delivery_key_of_leaver(zone_day(p->zone, p->until)),
