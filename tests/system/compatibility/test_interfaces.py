@@ -11,6 +11,7 @@ from compatibility.interfaces import RECORDING, Interfaces, values
 # Results that have changed on purpose, by request. Each needs an upgrade step in the changelog if the manual showed it.
 CHANGED: dict[str, dict] = {
     "page ines digest": {"status": 410},        # this link has no ID, unlike those that 0.8.0 issued for digests
+    "ctl scores --by territory": {".groups.name": "10000-19999", ".groups.scope": "&only=territory%3D10000-19999"},     # not the postcode
 }
 
 
