@@ -55,7 +55,7 @@ def unit_of(answer: dict) -> str | None:
     return "North" if territory == "UKI" else "South" if territory.startswith("EMEA-") else None
 
 
-GROUPINGS = {"unit": unit_of, "source": lambda _: SOURCE, "territory": lambda a: a["account"].get("territory"),
+GROUPINGS = {"unit": unit_of, "source": lambda _: SOURCE, "territory": lambda a: {"North": "UKI", "South": "EMEA-*"}.get(unit_of(a)),
              "department": lambda a: a["account"].get("department"), "day": lambda a: str(day_of(a)),
              "week": lambda a: str(day_of(a) - timedelta(day_of(a).weekday())), "month": lambda a: f"{day_of(a):%Y-%m}",
              "quarter": lambda a: f"{day_of(a).year}-Q{(day_of(a).month - 1) // 3 + 1}"}
