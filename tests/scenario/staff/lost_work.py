@@ -4,7 +4,7 @@ import re
 from dataclasses import dataclass
 from datetime import datetime
 
-from .company import HOUR
+from .company import HOUR, ROOM
 from .hours import next_at_work
 from .messages import case_number, passages, summary_lines
 
@@ -70,6 +70,8 @@ class LostWorkCheck:
             self.model.fault(f"lost work: the former owner is not told after {loss.cause}", f"{who} has not heard of losing #{number}")
             del self.untold[who, number]
         elif who not in roles.company.people or (roles.is_rejected(who, HOUR) and not roles.is_away(who)):  # no address is left
+            del self.untold[who, number]
+        elif roles.has_left(who) and roles.last_rows[who].channels == ROOM:  # a departure is not announced to colleagues
             del self.untold[who, number]
         elif roles.has_left(who) != (loss.cause == "a departure") or roles.is_away(who) or roles.has_channel_fault(who):
             loss.told_by = None
