@@ -64,14 +64,19 @@ class LostWorkCheck:
             return "a departure"
         return "an absence" if self.roles.is_absent(former) else "a day off"
 
+    def has_no_address(self, who):
+        """The team channel is no address for a leaver, because a departure is not announced to colleagues."""
+        roles = self.roles
+        if who not in roles.company.people or (roles.is_rejected(who, HOUR) and not roles.is_away(who)):
+            return True
+        return roles.has_left(who) and roles.last_rows[who].channels == ROOM
+
     def check_time(self, who, number, loss):
         roles, now = self.roles, self.model.now
         if loss.told_by and loss.told_by < now:
             self.model.fault(f"lost work: the former owner is not told after {loss.cause}", f"{who} has not heard of losing #{number}")
             del self.untold[who, number]
-        elif who not in roles.company.people or (roles.is_rejected(who, HOUR) and not roles.is_away(who)):  # no address is left
-            del self.untold[who, number]
-        elif roles.has_left(who) and roles.last_rows[who].channels == ROOM:  # a departure is not announced to colleagues
+        elif self.has_no_address(who):
             del self.untold[who, number]
         elif roles.has_left(who) != (loss.cause == "a departure") or roles.is_away(who) or roles.has_channel_fault(who):
             loss.told_by = None
