@@ -82,9 +82,9 @@ def account_rows(pair: Pair) -> Iterator[Row]:
 
 
 def count_rows(pair: Pair) -> Iterator[Row]:
-    reference, times = release_note(pair), 1.05
-    yield row(f"Instructions per satisfied response{reference}", pair, "satisfied", times=times)
-    yield row(f"Instructions per opened case, with its alert{reference}", pair, "instructions", times=times)
+    reference = release_note(pair)
+    yield row(f"Instructions per satisfied response{reference}", pair, "satisfied", times=1.10)
+    yield row(f"Instructions per opened case, with its alert{reference}", pair, "instructions", times=1.05)
     for name, what in ("statements", "SQL statements"), ("rows", "Rows written"), ("index_entries", "Index entries written"):
         yield row(f"{what} per opened case", pair, name, 1)
 

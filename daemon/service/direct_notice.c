@@ -1,6 +1,7 @@
 #include "direct_notice.h"
 
 #include "base/clock.h"
+#include "config/operators.h"
 #include "roster/person_label.h"
 #include "store/id.h"
 
@@ -29,8 +30,18 @@ void direct_notice_continue(Notifier *notifier, Delivery *d)
         next_channel_try(notifier, d);
 }
 
+static bool readers_include_operator(const Config *config, TextList readers)
+{
+        for (size_t i = 0; i < readers.count; i++)
+                if (text_is_among(readers.texts[i], config->operators, config->operator_count))
+                        return true;
+        return false;
+}
+
 void direct_notice_send(Notifier *notifier, const Config *config, TextList operators, Text text)
 {
+        const Text ending =
+                readers_include_operator(config, operators) ? TEXT("") : TEXT("\n\n" OPERATORS_FALLBACK_NOTE);
         const WallTime now = clock_wall();
         for (size_t i = 0; i < operators.count; i++) {
                 const Person *reader = roster_person(&config->roster, operators.texts[i], now);
@@ -46,7 +57,8 @@ void direct_notice_send(Notifier *notifier, const Config *config, TextList opera
                                  .recipient = reader->id,
                                  .why = RECIPIENT_PERSON,
                                  .message = MESSAGE_OPERATOR,
-                                 .note = person_labels_insert(&config->roster, arena_text(memory, text), memory),
+                                 .note = person_labels_insert(&config->roster, arena_join(memory, text, ending),
+                                                              memory),
                                  .due_at = now };
                 next_channel_try(notifier, d);
         }

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "base/clock.h"
+#include "config/operators.h"
 #include "direct_notice.h"
 #include "files/file.h"
 #include "store/file.h"
@@ -15,8 +16,11 @@
 enum {
         SEND_SECONDS = 5,
         RETRY_MINUTES = 10, /* after a notice that certainly reached nobody */
+        WAIT_MINUTES = 5,   /* before a wait for PostgreSQL is reported, as for an outage while the daemon runs */
         STAMP_BYTES_MAX = 32,
 };
+
+#define WAIT_STAMP TEXT(".wait-stamp") /* While it exists, a wait has been reported and its end has not. */
 
 /* ---- the stamp --------------------------------------------------------------------------------------------------- */
 
@@ -26,6 +30,13 @@ typedef struct Stamp {
         Arena *arena;
         const char *state_path, *runtime_path;
 } Stamp;
+
+static Stamp stamp_of(const Config *config, Text suffix, Arena *arena)
+{
+        return (Stamp){ .arena = arena,
+                        .state_path = arena_join(arena, config->sqlite_path, suffix).data,
+                        .runtime_path = arena_join(arena, config->control_socket, suffix).data };
+}
 
 /* A time more than a day ahead was written by a wrong clock, and must not silence the daemon for longer. */
 static bool stamp_file_forbids(const char *path, WallTime now, Arena *arena)
@@ -74,12 +85,18 @@ static bool stamp_write(const Stamp *stamp, WallTime until)
 
 /* ---- the notice -------------------------------------------------------------------------------------------------- */
 
+static const char *host_name(Arena *arena)
+{
+        char host[HOST_NAME_MAX + 1] = "";
+        (void)gethostname(host, sizeof(host) - 1);
+        return arena_text(arena, text_from(host)).data;
+}
+
 static Text notice_text(const FatalFailure *failure, Arena *arena)
 {
         const NoticeRow *row = notice_row(failure->notice);
         const PostgresAccess *postgresql = &failure->started_with->postgresql;
-        char host[HOST_NAME_MAX + 1] = "";
-        (void)gethostname(host, sizeof(host) - 1);
+        const char *host = host_name(arena);
 
         Buffer b = buffer_in(arena);
         buffer_putf(&b, "closedloopd has stopped: %s.\n", row->subject); /* The first line is the subject. */
@@ -145,17 +162,13 @@ void failure_notice_send(const FatalFailure *failure)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
         const Config *config = failure->config;
-        const TextList configured = { (Text *)(uintptr_t)config->operators, config->operator_count };
-        const TextList operators = failure->operators.count > 0 ? failure->operators : configured;
+        const WallTime now = clock_wall();
+        const TextList operators =
+                failure->operators.count > 0 ? failure->operators : operators_without_database(config, now, arena);
         if (operators.count == 0)
                 return;
 
-        const WallTime now = clock_wall();
-        const Stamp stamp = {
-                .arena = arena,
-                .state_path = arena_join(arena, failure->started_with->sqlite_path, TEXT(".failure-stamp")).data,
-                .runtime_path = arena_join(arena, failure->started_with->control_socket, TEXT(".failure-stamp")).data,
-        };
+        const Stamp stamp = stamp_of(failure->started_with, TEXT(".failure-stamp"), arena);
         if (stamp_file_forbids(stamp.state_path, now, arena) || stamp_file_forbids(stamp.runtime_path, now, arena))
                 return;
         if (!stamp_write(&stamp, wall_add(now, SPAN_DAY))) {
@@ -168,4 +181,53 @@ void failure_notice_send(const FatalFailure *failure)
 
         if (!operators_notify(config, operators, notice_text(failure, arena)))
                 (void)stamp_write(&stamp, wall_add(now, span_times(SPAN_MINUTE, RETRY_MINUTES)));
+}
+
+/* ---- a long wait for the database -------------------------------------------------------------------------------- */
+
+static bool stamp_exists(const Stamp *stamp)
+{
+        return access(stamp->state_path, F_OK) == 0 || access(stamp->runtime_path, F_OK) == 0;
+}
+
+static Text wait_text(const Config *config, Text error, Arena *arena)
+{
+        return arena_textf(
+                arena,
+                "closedloopd cannot start: PostgreSQL is unreachable.\n"
+                "Instance \"" TEXT_F "\" on %s has been waiting for its database for at least %d minutes, "
+                "and sends no alerts until it can connect. The error is: " TEXT_F ". Check PostgreSQL and "
+                "the network. The instance keeps trying, and sends another notification when it has started.",
+                TEXT_ARG(config->postgresql.instance), host_name(arena), WAIT_MINUTES, TEXT_ARG(text_trim(error)));
+}
+
+void wait_notice_update(WaitNotice *wait, const Config *config, Text error)
+{
+        const MonoTime now = clock_boot();
+        if (wait->due_at.us == 0)
+                wait->due_at = mono_add(now, span_times(SPAN_MINUTE, WAIT_MINUTES));
+        if (wait->is_sent || mono_before(now, wait->due_at))
+                return;
+
+        CLEANUP(arena_freep) Arena *arena = arena_new(4096);
+        const Stamp stamp = stamp_of(config, WAIT_STAMP, arena);
+        const TextList operators = operators_without_database(config, clock_wall(), arena);
+        wait->due_at = mono_add(now, span_times(SPAN_MINUTE, RETRY_MINUTES));
+        wait->is_sent = stamp_exists(&stamp) || operators_notify(config, operators, wait_text(config, error, arena));
+        if (!wait->is_sent)
+                return;
+        (void)stamp_file_write(stamp.state_path, WALL_NONE, arena);
+        (void)stamp_file_write(stamp.runtime_path, WALL_NONE, arena);
+}
+
+Text wait_notice_end(const WaitNotice *wait, const Config *config, Arena *arena)
+{
+        const Stamp stamp = stamp_of(config, WAIT_STAMP, arena);
+        const bool had_state_stamp = unlink(stamp.state_path) == 0;
+        const bool had_runtime_stamp = unlink(stamp.runtime_path) == 0;
+        const bool was_reported = wait->is_sent || had_state_stamp || had_runtime_stamp;
+        if (!was_reported || !config->postgresql.conninfo.data)
+                return TEXT_NONE;
+        return arena_textf(arena, "resolved: PostgreSQL is reachable again\nInstance \"" TEXT_F "\" on %s has started.",
+                           TEXT_ARG(config->postgresql.instance), host_name(arena));
 }

@@ -1,6 +1,8 @@
 /* problems.c - finds the current problems of this instance, and passes them to the operators. */
 #include "base/clock.h"
 #include "base/memory.h"
+#include "config/operators.h"
+#include "config/vacancies.h"
 #include "deliver/oauth.h"
 #include "engine/clock_guard.h"
 #include "outbox/channel_problem.h"
@@ -160,8 +162,7 @@ static void source_problems_add(const Service *s, size_t index, Problems *list)
 {
         static const NoticeId misfits[] = { NOTICE_PASSED_OVER,  NOTICE_NOTHING_JUDGED,    NOTICE_FIELD_MISSING,
                                             NOTICE_FIELD_ABSENT, NOTICE_SCORE_UNREADABLE,  NOTICE_SHARE_CHANGED,
-                                            NOTICE_ID_CONFLICT,  NOTICE_MOSTLY_UNREADABLE, NOTICE_NUMBER_AMBIGUOUS,
-                                            NOTICE_TIME_SHIFTED };
+                                            NOTICE_TIME_SHIFTED, NOTICE_MOSTLY_UNREADABLE, NOTICE_NUMBER_AMBIGUOUS };
         const Source *source = &s->config->sources[index];
         for (size_t i = 0; i < COUNT_OF(misfits); i++) {
                 problems_add_of_source(list, misfits[i], "sources.d or the survey", source->name,
@@ -237,6 +238,12 @@ static void output_topic_problems_add(const Service *s, Problems *list)
                 problems_add(list, NOTICE_EVENTS_WAIT, "Kafka's events topic",
                              arena_textf(list->arena, "%lld queued", (long long)counts->events_out),
                              counts->events_since);
+        const SpoolState spool = webhook_spool_state(webhooks_spool(s->webhooks));
+        if (spool.error < 0)
+                problems_add(list, NOTICE_WEBHOOKS_WAIT, "the topic of a source with a webhook",
+                             arena_textf(list->arena, "%lld stored; %s", (long long)spool.count,
+                                         topic_error_words(spool.error)),
+                             spool.since);
 }
 
 static void data_problems_add(const Overview *o, Problems *list)
@@ -245,9 +252,6 @@ static void data_problems_add(const Overview *o, Problems *list)
         if (stranded.len > 0)
                 problems_add(list, NOTICE_INCONSISTENT, "a bug in closedloopd or a manual database edit", stranded,
                              WALL_NONE);
-        if (o->consistency.shared_ids.cases > 0)
-                problems_add(list, NOTICE_CUSTOMER_SHARED, "sources.d or the survey",
-                             shared_customer_ids_text(&o->consistency.shared_ids, list->arena), WALL_NONE);
         if (o->counts.poison > 0)
                 problems_add(list, NOTICE_POISON, "a bug in closedloopd",
                              arena_textf(list->arena,
@@ -276,6 +280,25 @@ static void roster_problems_add(const Config *config, Problems *list)
                 HealthProblem *p = problems_add(list, NOTICE_ROW_FAULTY, "the configuration", fault.detail, WALL_NONE);
                 p->kind = "entry";
                 p->subject = fault.subject;
+        }
+}
+
+/* Shows in `status` what has no owner now. The roster job has notified the operators. */
+static void vacancy_hints_add(const Config *config, Problems *list)
+{
+        const Vacancies all = vacancies_find(config, clock_wall(), list->arena);
+        size_t shown = 0;
+        for (size_t i = 0; i < all.count && shown < COUNT_OF(config->faults.first); i++) {
+                if (wall_is_set(all.items[i].from))
+                        continue;
+                const Text subject = vacancy_subject(config, &all.items[i], list->arena);
+                const Text detail =
+                        arena_join(list->arena, subject, TEXT(": "), vacancy_cause(&all.items[i], list->arena));
+                HealthProblem *p = problems_add(list, NOTICE_ROW_FAULTY, "the configuration", detail, WALL_NONE);
+                p->kind = "entry";
+                p->subject = subject;
+                p->is_for_status = true;
+                shown++;
         }
 }
 
@@ -385,6 +408,7 @@ Problems service_problems(const Service *s, Arena *arena)
         machine_problems_add(s, &list);
         output_topic_problems_add(s, &list);
         roster_problems_add(s->config, &list);
+        vacancy_hints_add(s->config, &list);
         holiday_problems_add(s->config, &list);
         maintenance_problems_add(s, &list);
         audit_watch_add_problems(&s->audit, &list);
@@ -424,7 +448,6 @@ static void ended_problems_note_losses_and_audit(Service *s, ProblemNews *news)
                 [NOTICE_KAFKA_TOPIC_REPLACED] = UNREAD,
                 [NOTICE_KAFKA_OTHER_CLUSTER] =
                         "unread responses that exist only on the previous cluster must be sent again",
-                [NOTICE_ID_CONFLICT] = "the source has changed; replay the conflicting responses to open their cases",
                 [NOTICE_WEBHOOK_REFUSED] = "webhooks are accepted again; the platform must resend the rejected ones",
                 [NOTICE_WEBHOOK_PAGE] = "earlier notifications were not resent; see closedloopctl cases --open",
         };
@@ -459,9 +482,10 @@ void service_problems_notify(Service *s)
         ProblemNews *news = problem_watch_update(&s->problem_watch, &state, clock_wall(), arena);
         ended_problems_note_losses_and_audit(s, news);
         if (news && !state.can_store) {
-                const TextList configured = { (Text *)(uintptr_t)s->config->operators, s->config->operator_count };
-                sender_notify_operators(s->sender, s->config, s->overview.arena ? s->overview.operators : configured,
-                                        problem_message(&news->row, false, arena));
+                const TextList operators = s->overview.arena
+                                                   ? s->overview.operators
+                                                   : operators_without_database(s->config, clock_wall(), arena);
+                sender_notify_operators(s->sender, s->config, operators, problem_message(&news->row, false, arena));
         } else if (news) {
                 s->problem_news.list = news;
                 s->problem_news.arena = steal(arena);

@@ -422,6 +422,7 @@ static int on_tick(sd_event_source *source, uint64_t usec UNUSED, void *userdata
         reload_if_asked(s);
         feed_tick(s->feed);
         poller_tick(s->poller);
+        webhook_spool_tick(webhooks_spool(s->webhooks));
         sender_tick(s->sender);
         audit_watch_tick(&s->audit);
         funnel_flush(s, false);
@@ -710,7 +711,7 @@ static int edges_add(Service *s, Arena *arena, Text *reterr_message)
         s->audit =
                 (AuditWatch){ .config = &s->config, .feed = s->feed, .committer = s->committer, .viewer = s->viewer };
         audit_watch_start(&s->audit);
-        webhooks_attach(s->webhooks, s->feed);
+        webhooks_attach(s->webhooks, s->feed, s->committer);
         s->subscriber = subscriber_new(s->event, s->committer);
         s->poller = poller_new(s->event, &s->started_with->kafka, &s->config, s->feed, s->committer, s->viewer);
         int r = sender_new(s->event, s->channels, s->committer, s->viewer, s->metrics, &s->sender);
@@ -736,14 +737,6 @@ static void others_join(Session *session, const Config *config, Arena *arena)
                 engine_join(engine_of(session), access->instance, (int64_t)(text_hash(seat) >> 1), access->lease);
 }
 
-static bool has_webhooks(const Config *config)
-{
-        for (size_t i = 0; i < config->source_count; i++)
-                if (config->sources[i].webhook)
-                        return true;
-        return false;
-}
-
 int service_new(const char *config_path, const Config *config, Service **ret)
 {
         CLEANUP(service_freep) Service *s = calloc(1, sizeof(*s));
@@ -767,7 +760,7 @@ int service_new(const char *config_path, const Config *config, Service **ret)
                 return r;
         s->webhooks = webhooks_new(s->event, &s->started_with->kafka, &s->config, s->metrics);
         /* If the port is taken, service_start() says so, unless the database shows that another daemon runs. */
-        (void)(config->intake_listen.data ? intake_listen(s) : has_webhooks(config) ? pages_listen(s) : 0);
+        (void)(config->intake_listen.data ? intake_listen(s) : config_has_webhooks(config) ? pages_listen(s) : 0);
         *ret = steal(s);
         return 0;
 }
@@ -838,6 +831,11 @@ int service_start(Service *s, Session *session, Arena *arena, Text *reterr_messa
                 return r;
         committer_wake(s->committer);
         return 0;
+}
+
+void service_notify_operators(Service *s, Text text)
+{
+        committer_tell(s->committer, TEXT_F, TEXT_ARG(text));
 }
 
 /* After PostgreSQL has lost commits, the restart succeeds and reports the loss itself. */

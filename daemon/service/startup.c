@@ -112,7 +112,7 @@ static void database_open_attempt(void *userdata)
 /* ---- the start --------------------------------------------------------------------------------------------------- */
 
 /* Repeats the attempt while the database is unreachable. No signal is caught yet, so any signal ends the wait. */
-static void database_await(Service *service, Attempt *a)
+static void database_await(Service *service, Attempt *a, WaitNotice *wait)
 {
         uint64_t logged_hash = 0;
 
@@ -123,6 +123,7 @@ static void database_await(Service *service, Attempt *a)
                 logged_hash = text_hash(a->message);
                 (void)sd_notifyf(0, "STATUS=waiting: " TEXT_F "\nEXTEND_TIMEOUT_USEC=%lld", TEXT_ARG(a->message),
                                  (long long)SPAN_HOUR.us);
+                wait_notice_update(wait, a->config, a->message);
                 service_await(service, database_open_attempt, a);
         }
 
@@ -158,7 +159,7 @@ static void on_early_stop(int number UNUSED)
 }
 
 /* Returns the exit code, or LOAD_AGAIN. */
-static int service_start_and_run(const Invocation *invocation)
+static int service_start_and_run(const Invocation *invocation, WaitNotice *wait)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
         CLEANUP(service_freep) Service *service = NULL;
@@ -174,7 +175,7 @@ static int service_start_and_run(const Invocation *invocation)
                 return start_failure_log_and_exit_code(r, TEXT("could not start"));
 
         Attempt attempt = { .config = invocation->config, .arena = arena };
-        database_await(service, &attempt);
+        database_await(service, &attempt, wait);
         if (attempt.error == -ERESTART)
                 return LOAD_AGAIN;
         const int code = attempt.error < 0 ? start_failure_log_and_exit_code(attempt.error, attempt.message) : 0;
@@ -187,8 +188,12 @@ static int service_start_and_run(const Invocation *invocation)
 
         Text message;
         r = service_start(service, engine_session(attempt.engine), arena, &message);
-        if (r >= 0)
+        if (r >= 0) {
+                const Text all_clear = wait_notice_end(wait, invocation->config, arena);
+                if (all_clear.data)
+                        service_notify_operators(service, all_clear);
                 return service_run(service, invocation->volume_version);
+        }
 
         const int failure_code = start_failure_log_and_exit_code(r, message);
         if (is_storage_error(r))
@@ -198,12 +203,13 @@ static int service_start_and_run(const Invocation *invocation)
 
 int startup_run_service(Invocation *invocation)
 {
-        int code = service_start_and_run(invocation);
+        WaitNotice wait = { 0 };
+        int code = service_start_and_run(invocation, &wait);
         while (code == LOAD_AGAIN) {
                 code = invocation_load(invocation, LOAD_TO_START_AGAIN);
                 if (code != 0)
                         return code;
-                code = service_start_and_run(invocation);
+                code = service_start_and_run(invocation, &wait);
         }
         return code;
 }

@@ -119,6 +119,8 @@ static const char *write_error_reason(int error)
                 return "no permission to write to the Kafka topic";
         case -EBUSY:
                 return "too many webhooks are waiting for Kafka";
+        case -ENOSPC:
+                return "Kafka is unavailable, and there is no room to store more webhooks";
         case -ENOENT:
                 return "the Kafka topic does not exist";
         case -ETIMEDOUT:
@@ -245,8 +247,8 @@ static void on_refused_by_server(void *userdata, const WebRequest *r, unsigned s
                               !survey_webhook_has_credential(source->webhook, r));
 }
 
-/* Answers /readyz with 200 unless the service is stopping. Webhooks need no database, and if Kafka is down the
- * platform should get this service's own 503. */
+/* Answers /readyz with 200 unless the service is stopping. Webhooks need only one of Kafka and the database, and if
+ * both are down the platform should get this service's own 503. */
 static void on_readiness_probe(void *userdata, WebRequest *r)
 {
         const Webhooks *w = userdata;
@@ -315,9 +317,14 @@ Webhooks *webhooks_free(Webhooks *w)
         return NULL;
 }
 
-void webhooks_attach(Webhooks *w, Feed *feed)
+void webhooks_attach(Webhooks *w, Feed *feed, Committer *committer)
 {
-        webhook_queue_attach(w->queue, feed);
+        webhook_queue_attach(w->queue, feed, committer);
+}
+
+WebhookSpool *webhooks_spool(const Webhooks *w)
+{
+        return webhook_queue_spool(w->queue);
 }
 
 void webhooks_tick(Webhooks *w)
@@ -332,7 +339,7 @@ void webhooks_tick(Webhooks *w)
 void webhooks_stop(Webhooks *w)
 {
         w->is_stopping = true;
-        webhook_queue_shorten_timeouts(w->queue);
+        webhook_queue_stop(w->queue);
 }
 
 bool webhooks_is_idle(const Webhooks *w)
@@ -383,4 +390,6 @@ void webhooks_status(Webhooks *w, JsonWriter *json)
                                     J_WORD("reason", c->refused ? c->reason : NULL));
         }
         json_close(json, ']');
+        const SpoolState spool = webhook_spool_state(webhooks_spool(w));
+        json_members(json, J_INTEGER("webhooks_waiting", spool.count), J_TIME("webhooks_since", spool.since));
 }

@@ -15,6 +15,7 @@ int service_new(const char *config_path, const Config *config, Service **ret) MU
 void service_await(Service *service, void (*open_database)(void *userdata), void *userdata);
 /* Takes the session's engine over and starts the rest. On failure the words are in *reterr_message, in arena. */
 int service_start(Service *service, Session *session, Arena *arena, Text *reterr_message) MUST_CHECK;
+void service_notify_operators(Service *service, Text text); /* after service_start(), through the outbox */
 int service_run(Service *service, uint64_t loaded_version); /* the volume_version() before the configuration was read */
 Service *service_free(Service *service);
 DEFINE_CLEANUP(Service, service_free)

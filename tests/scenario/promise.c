@@ -311,6 +311,7 @@ void promise_lists(World *w)
         const Text stranded = consistency_text(&consistency.found, arena);
         if (stranded.len > 0)
                 fail(w, "the consistency check finds " TEXT_F, TEXT_ARG(stranded));
+        promise_work(w);
         check(w, MIN_OF(count, 0), "list messages");
         for (int i = 0; i < count; i++) {
                 const Delivery *row = &rows[i];

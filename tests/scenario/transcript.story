@@ -50,11 +50,11 @@ print closed to joe
 print too-old to joe
 print no-second-call to ben
 answer r-3 customer=c-2 territory=UKI name="Earl Finch" phone="+44 20 7946 0011" nps=10 comment="Quick and friendly."
-answer r-4 customer=c-3 territory=UKI name="Bea Lund" phone="+44 20 7946 0012" nps=3 comment="Late again." submitted="2026-11-10 09:00"
-answer r-5 customer=c-4 territory=UKI name="Omar Aziz" phone="+44 20 7946 0013" nps=4 submitted="2026-11-11 09:00"
+answer r-4 customer=c-3 territory=UKI name="Bea Lund" phone="+44 20 7946 0012" nps=3 comment="Late again." submitted="2026-11-03 09:00"
+answer r-5 customer=c-4 territory=UKI name="Omar Aziz" phone="+44 20 7946 0013" nps=4 submitted="2026-11-04 09:00"
 answer r-90 customer=c-90 territory=UKI name="Pia Falk" phone="+44 20 7946 0015" comment="The boiler still leaks, please ring me."
 1 day passes
-answer r-6 customer=c-5 territory=UKI name="Ivo Marks" phone="+44 20 7946 0014" nps=4 submitted="2026-11-12 09:00"
+answer r-6 customer=c-5 territory=UKI name="Ivo Marks" phone="+44 20 7946 0014" nps=4 submitted="2026-11-05 09:00"
 ben contacts 2 by phone: spoke
 ben closes 2 as lost cause=delivery note="She has signed with another supplier."
 ben undoes 2

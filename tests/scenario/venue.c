@@ -138,8 +138,9 @@ static void do_move(World *w, StoryLine *line)
         for (size_t i = 0; i < line->rest_count; i++) {
                 Act *act = arena_new_of(w->arena, Act);
                 int number, sequence;
-                if (!text_scan(&line->rest[i], "1@1", &number, &sequence))
-                        fail(w, "expected CASE@SEQUENCE, one digit each");
+                if (!text_scan(&line->rest[i], "1@1", &number, &sequence) &&
+                    !text_scan(&line->rest[i], "2@1", &number, &sequence))
+                        fail(w, "expected CASE@SEQUENCE, with a sequence of one digit");
                 *act = (Act){ .kind = EVENT_ASSIGN,
                               .is_bulk = true,
                               .case_number = number,
@@ -176,7 +177,7 @@ static void do_work(World *w, StoryLine *line)
                 if (queue->count == 0 || item->section != WORK_NOW)
                         continue;
                 Act act = { .kind = EVENT_CONTACT, .case_number = item->case_number, .by = who, .result = TEXT("spoke") };
-                if (item->kind == WORK_CALL && item->case_number % 3 == 0)
+                if ((item->kind == WORK_CALL || item->kind == WORK_PLANNED_CALL) && item->case_number % 3 == 0)
                         act = (Act){ EVENT_APPOINTMENT, item->case_number, who, .due = wall_add(w->stage.now, SPAN_DAY) };
                 else if (item->kind == WORK_RESULT)
                         act = (Act){ EVENT_CLOSE, item->case_number, who, .outcome = OUTCOME_RECOVERED };
@@ -292,7 +293,7 @@ int main(int argc, char **argv)
                 if (strcmp(argv[i], "--trace") == 0) { /* without the checks that read the whole database, which are slow */
                         venue.turned = venue.waited = NULL;
                         venue.waits = NULL;
-                        venue.rests = trace_events;
+                        venue.rests = trace_step;
                         venue.sends = trace_message;
                         continue;
                 }

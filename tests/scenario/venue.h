@@ -21,7 +21,7 @@ void do_print_sample(World *w, StoryLine *line);
 
 /* trace.c */
 void trace_begin(const char *file);
-void trace_events(World *w); /* those that have not been printed yet */
+void trace_step(World *w);
 void trace_message(World *w, const Delivery *d);
 
 /* dumping.c */
@@ -45,6 +45,7 @@ void do_print_reply(World *w, StoryLine *line);
 /* promise.c: what must hold after each turn, and of each message */
 void promises_check(World *w);
 void promise_lists(World *w); /* once the turns have come to rest */
+void promise_work(World *w);  /* likewise; in work.c */
 void promise_message(World *w, const Delivery *p);
 /* Nobody does anything until then: what `when` says now is what happens, no more and no less. */
 void forecast_take(World *w, WallTime until);

@@ -291,6 +291,12 @@ static void an_array_is_split_into_responses(void **state UNUSED)
         source.place_count = 0;
         format.uses_envelope = true;
         assert_decodes("{\"s\":1,\"r\":[{},2]}", "{\"_record\":{\"s\":1,\"r\":null}} 2");
+
+        /* A string that holds the responses is not copied into each of them either. */
+        assert_decodes("{\"s\":1,\"r\":\"[{}]\"}", "{\"_record\":{\"s\":1,\"r\":null}}");
+        assert_decodes("{\"r\":\"[{\"}", "embedded JSON is invalid or cut off");
+        assert_int_equal(path_parse(arena, TEXT("d.r"), &path, &fault), 0);
+        assert_decodes("{\"d\":\"{\\\"s\\\":1,\\\"r\\\":[{}]}\"}", "{\"_record\":{\"d\":{\"s\":1,\"r\":null}}}");
 }
 
 static size_t records_in(Text bytes)

@@ -244,9 +244,14 @@ static int64_t steps_of_a_day(void)
 
 static void closed_cases_cost_nothing_as_they_pile_up(void **state UNUSED)
 {
-        cases_come_and_go(50);
+        /* A start reads the IDs of the responses that may still be edited, and one more page of 2,048. */
+        cases_come_and_go(4200);
+        days_pass(70);
+        cases_come_and_go(1);
         int64_t few = steps_of_a_day();
         cases_come_and_go(5000);
+        days_pass(70);
+        cases_come_and_go(1);
         assert_in_range(steps_of_a_day(), 1, few + few / 100);
 }
 

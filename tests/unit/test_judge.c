@@ -113,18 +113,19 @@ static void a_satisfied_answer_is_looked_up_only_where_it_may_correct_another(vo
         Source source = config->sources[0];
         int in_vain = 0;
         classifier->keep.growing = growing;
+        source.edit_period = SPAN_ZERO;
         assert_false(is_for_a_turn(&source, 0, 9, NOW));
-        source.updates = SPAN_DAY;
+        source.edit_period = SPAN_DAY;
         assert_true(is_for_a_turn(&source, 0, 9, NOW)); /* what the store has is not known yet */
         growing_set_whole(growing, true);
         for (int id = 0; id < UNHAPPY; id++)
                 assert_true(is_for_a_turn(&source, id, 1, NOW));
         for (int id = 0; id < UNHAPPY; id++) {
-                assert_true(is_for_a_turn(&source, id, 9, wall_add(NOW, source.updates)));
+                assert_true(is_for_a_turn(&source, id, 9, wall_add(NOW, source.edit_period)));
                 in_vain += is_for_a_turn(&source, UNHAPPY + id, 9, NOW);
         }
         assert_in_range(in_vain, 0, UNHAPPY / 100);
-        assert_false(is_for_a_turn(&source, 0, 9, wall_add(NOW, span_times(source.updates, 2))));
+        assert_false(is_for_a_turn(&source, 0, 9, wall_add(NOW, span_times(source.edit_period, 2))));
         classifier->keep.growing = growing_free(growing);
 }
 

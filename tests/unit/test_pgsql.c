@@ -334,6 +334,7 @@ static Trips trips_of(size_t count, bool links_cases)
         assert_int_equal(open_with("", &store), 0);
         void *s = scene_on(store);
         ((Scene *)s)->config->links_cases = links_cases;
+        ((Scene *)s)->config->links_colleagues = true;
         Batch *batches[] = { batch_at(s, TUESDAY, 999), batch_at(s, TUESDAY, 999), batch_at(s, TUESDAY, 999), NULL,
                              batch_at(s, wall_add(TUESDAY, (Span){ 25 * SPAN_HOUR.us }), 999) };
         batch_answer(s, batches[0], TUESDAY); /* the first one has names to make */

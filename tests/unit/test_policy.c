@@ -91,7 +91,7 @@ static void what_is_no_delay_is_refused_and_leaves_the_result_alone(void **state
                 "0x4 hours",
                 "four hours",
                 "4 working",
-                "4 working minutes",
+                "4 working seconds",
                 "4 working  hours",
                 "working hours",
                 "4 hourss",

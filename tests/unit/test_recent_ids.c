@@ -93,6 +93,11 @@ static void tallies_sum(void *userdata, Batch *batch)
         for (size_t i = 0; i < batch->tallies.capacity; i++)
                 if (batch->tallies.slots[i].name.data && batch->tallies.slots[i].kind == TALLY_SOURCE)
                         totals->tallied += batch->tallies.slots[i].answers;
+        /* A satisfied response takes its tallies to the writer if it may be an edit. */
+        for (size_t i = 0; i < batch->input_count; i++) {
+                const KeptResponse *kept = &batch->inputs[i].response.kept;
+                totals->tallied += batch->inputs[i].kind == INPUT_RESPONSE && !kept->rule && kept->tallies.count > 0;
+        }
 }
 
 /* Reads the stream in random batches. If there are faults, a batch may be lost, and is then read again by any reader. */
@@ -157,6 +162,97 @@ static void repeats_restarts_and_rebalances_give_the_scores_of_the_clean_stream(
         }
 }
 
+/* ---- edits ------------------------------------------------------------------------------------------------------- */
+
+/* Sends the members of a record with the ID r-1, `hours` after NOW, and commits it. */
+static void version_send(Stage *s, int hours, const char *members)
+{
+        const Source *source = config_source(s->config, TEXT("shop"));
+        const Text json = arena_textf(s->arena, "{\"id\": \"r-1\", %s}", members);
+        s->now = wall_add(NOW, span_times(SPAN_HOUR, hours));
+        const Place place = { .topic = source->topic, .offset = hours, .record_time = s->now };
+        (void)stage_record(s, source, &place, json);
+        commit(s);
+}
+
+static void scores_expect(const Stage *s, int responses, int sum)
+{
+        const ScoreCounts counts = stored_scores(s);
+        int64_t found = 0;
+        for (int i = 0; i < SCORE_BUCKETS; i++) {
+                assert_true(counts.of[SCORE_NPS].buckets[i] >= 0);
+                found += i * counts.of[SCORE_NPS].buckets[i];
+        }
+        assert_int_equal(counts.responses, responses);
+        assert_int_equal(found, sum);
+        assert_float_equal(counts.of[SCORE_NPS].sum * 10, sum, 1e-9);
+}
+
+static void an_edited_score_moves_unless_it_is_outdated_or_its_cell_has_changed(void **state UNUSED)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
+        Stage s;
+        stage_begin(&s, arena);
+        version_send(&s, 0, "\"customer\": \"c\", \"territory\": \"UKI\", \"nps\": 9");
+        discard(&s);
+        version_send(&s, 50, "\"customer\": \"c\", \"territory\": \"UKI\", \"nps\": 7");
+        scores_expect(&s, 1, 7);
+        version_send(&s, 51, "\"territory\": \"UKI\", \"nps\": 8, \"submitted\": \"2026-11-17T12:00:00Z\"");
+        scores_expect(&s, 1, 7);
+        version_send(&s, 52, "\"customer\": \"c\", \"territory\": \"PT\", \"nps\": 10");
+        scores_expect(&s, 1, 7);
+        stage_end(&s);
+}
+
+static void another_customer_with_the_same_id_counts_as_well(void **state UNUSED)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
+        Stage s;
+        stage_begin(&s, arena);
+        version_send(&s, 0, "\"customer\": \"a\", \"nps\": 9");
+        version_send(&s, 1, "\"customer\": \"b\", \"nps\": 9");
+        scores_expect(&s, 2, 18);
+        version_send(&s, 2, "\"customer\": \"b\", \"nps\": 7");
+        version_send(&s, 3, "\"customer\": \"a\", \"nps\": 9");
+        scores_expect(&s, 2, 16);
+        stage_end(&s);
+}
+
+static void a_source_that_counts_anonymous_responses_stores_no_time_of_day(void **state UNUSED)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
+        Stage s;
+        StoredIds stored;
+        RecentEntry entry;
+        stage_begin(&s, arena);
+        const Source *source = config_source(s.config, TEXT("relationship"));
+        const Place place = { .topic = source->topic, .record_time = NOW };
+        assert_int_equal(stage_record(&s, source, &place, TEXT("{\"id\": 1, \"nps\": 9}")), RECORD_SATISFIED);
+        commit(&s);
+        assert_int_equal(recent_ids_read(s.session, 0, arena, &stored), 0);
+        memcpy(&entry, stored.batches[0].entries.data, sizeof(entry));
+        assert_int_equal(le64toh((uint64_t)entry.submitted.us), NOW.us - 11 * SPAN_HOUR.us);
+        assert_int_equal(entry.record_at.us, entry.submitted.us);
+        stage_end(&s);
+}
+
+static void an_entry_of_an_older_release_still_prevents_a_second_count(void **state UNUSED)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
+        Stage s;
+        StoredIds stored;
+        stage_begin(&s, arena);
+        version_send(&s, 0, "\"customer\": \"c\", \"nps\": 9");
+        assert_int_equal(recent_ids_read(s.session, 0, arena, &stored), 0);
+        stored.batches[0].entries.len = 8;
+        stored.batches[0].entry_bytes = 8;
+        observer_discard_counts(s.classifier->observer);
+        observer_load_ids(s.classifier->observer, &stored);
+        version_send(&s, 1, "\"customer\": \"c\", \"nps\": 7");
+        scores_expect(&s, 1, 9);
+        stage_end(&s);
+}
+
 /* ---- what is stored ---------------------------------------------------------------------------------------------- */
 
 static void old_entries_are_pruned_and_the_documented_window_survives(void **state UNUSED)
@@ -195,7 +291,7 @@ static void two_databases_store_different_hashes_for_one_id(void **state UNUSED)
                 response_send(&s, 1, 8, 0);
                 commit(&s);
                 assert_int_equal(recent_ids_read(s.session, 0, arena, &stored[i]), 0);
-                assert_int_equal(stored[i].batches[0].entries.len, 8);
+                assert_int_equal(stored[i].batches[0].entries.len, sizeof(RecentEntry));
                 stage_end(&s);
         }
         assert_false(text_equal(stored[0].batches[0].entries, stored[1].batches[0].entries));
@@ -222,6 +318,10 @@ int main(void)
 {
         const struct CMUnitTest tests[] = {
                 cmocka_unit_test(repeats_restarts_and_rebalances_give_the_scores_of_the_clean_stream),
+                cmocka_unit_test(an_edited_score_moves_unless_it_is_outdated_or_its_cell_has_changed),
+                cmocka_unit_test(another_customer_with_the_same_id_counts_as_well),
+                cmocka_unit_test(a_source_that_counts_anonymous_responses_stores_no_time_of_day),
+                cmocka_unit_test(an_entry_of_an_older_release_still_prevents_a_second_count),
                 cmocka_unit_test(old_entries_are_pruned_and_the_documented_window_survives),
                 cmocka_unit_test(two_databases_store_different_hashes_for_one_id),
                 cmocka_unit_test(siphash_agrees_with_openssl),

@@ -531,6 +531,8 @@ static void what_is_personal_is_exported_and_forgotten(void **state UNUSED)
                 "response.response_id", "response.fields",   "response.trail",    "response.traceparent",
                 "case_event.act_key",   "case_event.detail", "delivery.detail",   "delivery.note",
                 "dead_letter.reason",   "dead_letter.key",   "dead_letter.value", "dead_letter.headers",
+                "stored_webhook.key",   "stored_webhook.value", /* tests/system/intake/test_survey_webhooks.py */
+                "response.versions",    /* tests/scenario/1807-*.scn */
         };
         for (const Table *t = store_tables; t->name; t++) {
                 const Beside *b = store_besides;

@@ -68,7 +68,7 @@ static void each_score_of_a_response_in_pages_counts_once(void **state UNUSED)
         add(2, "\"nps\": 11");
         const ScoreCounts counts = taken();
         assert_int_equal(counts.responses, 1);
-        assert_float_equal(score_nps(&counts.of[SCORE_NPS]).value, -100, 1e-6);
+        assert_float_equal(score_nps(&counts.of[SCORE_NPS]).value, 100, 1e-6);
         assert_float_equal(score_satisfied_percent(&counts.of[SCORE_CSAT]).value, 100, 1e-6);
         assert_int_equal(taken().responses, 0);
 }

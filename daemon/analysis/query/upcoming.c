@@ -3,6 +3,7 @@
 #include "case/delivery_key.h"
 #include "outbox/lists.h"
 #include "outbox/recipient.h"
+#include "outbox/summary.h"
 #include "store/outbox.h"
 
 typedef struct Schedule {
@@ -88,9 +89,9 @@ static int schedule_add_missed_deadline_lines(Schedule *all, WallTime until)
 {
         Txn *tx = all->tx;
         Delivery *lines;
-        int count = summary_unreported_lines(tx, &all->subject, tx->now, tx->now, &lines);
+        int count = summary_miss_reminders(tx, &all->subject, tx->now, tx->now, &lines);
         if (count > 0) /* Repeat with the absences of the day on which the lines are due. */
-                count = summary_unreported_lines(tx, &all->subject, tx->now, lines->due_at, &lines);
+                count = summary_miss_reminders(tx, &all->subject, tx->now, lines->due_at, &lines);
         for (int i = 0; i < count; i++) {
                 bool is_needed = wall_before(lines[i].due_at, until);
                 for (size_t j = 0; j < all->count && !wall_before(lines[i].due_at, all->items[j].step.due_at); j++)

@@ -93,12 +93,24 @@ int query_waiting(Session *session, WallTime now, Arena *arena, Waiting *ret, si
         return r;
 }
 
-/* A gateway that refuses one customer's number, and accepts later messages, works. A refused sender is a problem of its own. */
+/* Returns whether a failure lies with the customer's address, because the channel has accepted other messages. If the
+ * message was retried until channel.give_up, a success after that shows only that an outage has ended. */
+static bool failure_is_of_customer_address(const Txn *tx, const Delivery *row, const Channel *channel)
+{
+        if (row->obstacle != OBSTACLE_NONE)
+                return true;
+        const bool was_given_up = wall_since(row->ended_at, row->first_tried_at).us >= channel->give_up.us;
+        const WallTime until = was_given_up ? row->ended_at : tx->now;
+        return store_customer_message_succeeded(tx->store, row->first_tried_at, until) != 0;
+}
+
+/* A refused sender is a problem of its own. */
 static bool recipient_exists(const Txn *tx, const Delivery *row)
 {
-        if (is_for_customer(row->message))
-                return row->obstacle == OBSTACLE_NONE && config_channel(tx->config, row->channel) &&
-                       store_customer_message_succeeded(tx->store, row->first_tried_at) == 0;
+        if (is_for_customer(row->message)) {
+                const Channel *channel = config_channel(tx->config, row->channel);
+                return channel && !failure_is_of_customer_address(tx, row, channel);
+        }
         if (text_starts(row->recipient, TEXT("channel:")))
                 return config_channel(tx->config, text_from_offset(row->recipient, sizeof("channel:") - 1)) != NULL;
         return roster_person(&tx->config->roster, row->recipient, tx->now) != NULL;
@@ -155,7 +167,7 @@ static int failure_needs_retry(Txn *tx, const Delivery *failed)
         int r = delivery_has_ended(tx, &pending, &has_ended);
         if (r < 0 || has_ended)
                 return MIN_OF(r, 0);
-        r = delivery_is_replaced(tx, &pending);
+        r = delivery_is_replaced(tx, failed);
         return r < 0 ? r : r == 0;
 }
 

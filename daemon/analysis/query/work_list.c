@@ -15,10 +15,16 @@ static const struct {
         const char *label;
         bool has_deadline;
 } KINDS[WORK_KIND_MAX] = {
-        [WORK_APPOINTMENT] = { PHRASE("Appointment"), true },     [WORK_CALL] = { PHRASE("Call"), true },
-        [WORK_COMMITMENT] = { PHRASE("Commitment"), true },       [WORK_REVIEW] = { PHRASE("Review"), false },
-        [WORK_RESULT] = { PHRASE("Record the outcome"), false },  [WORK_HELP] = { PHRASE("Request for help"), false },
+        [WORK_CALL] = { PHRASE("Call"), true },
+        [WORK_REVIEW] = { PHRASE("Review"), false },
+        [WORK_PLANNED_CALL] = { PHRASE("Call"), true },
+        [WORK_APPOINTMENT] = { PHRASE("Appointment"), true },
+        [WORK_COMMITMENT] = { PHRASE("Commitment"), true },
+        [WORK_HELP] = { PHRASE("Request for help"), false },
         [WORK_REPLY] = { PHRASE("Reply to the customer"), true },
+        [WORK_RESOLUTION] = { PHRASE("Record the outcome"), false },
+        [WORK_RESULT] = { PHRASE("Record the outcome"), false },
+        [WORK_QUESTIONED_RESULT] = { PHRASE("Record the outcome"), false },
 };
 
 /* Writes a line such as "• Marta Reis (#12) · Call · Tue 14:00". */

@@ -13,18 +13,16 @@ enum {
         HEAD_ITEMS = 100
 };
 
-/* A pending follow-up of a case: a commitment, planned call, appointment, request for help, customer message or
- * questioned outcome. `keeper` is its assignee, and `stand_in` the substitute of an absent assignee. */
-typedef struct Task {
+/* A case with follow-ups. Their assignees may be anybody, so these cases are loaded once for all queues. */
+typedef struct TaskCase {
         const Case *c;
-        const FollowUp *follow_up;
-        Party owner, keeper, stand_in;
-} Task;
+        Party owner;
+        WorkList work;
+} TaskCase;
 
 typedef struct AbsentOwner {
         Text id;
-        WallTime back_at;
-        Party stand_in;
+        Party substitute;
 } AbsentOwner;
 
 typedef struct QueueBuild {
@@ -32,23 +30,11 @@ typedef struct QueueBuild {
         Staff staff;
         Arena *arena, *scratch;
         int64_t limit; /* The maximum number of cases to load for each owner. */
-        Task *tasks;
-        size_t task_count, task_capacity;
+        TaskCase *task_cases;
+        size_t task_case_count;
         AbsentOwner *absent;
         size_t absent_count;
 } QueueBuild;
-
-/* Returns the person or group with this ID, or the fallback if they cannot be notified. */
-static Party notifiable_party_or_fallback(const Staff *staff, Text id, Party fallback)
-{
-        const Party party = roster_party(staff->roster, id, staff->now);
-        return roster_can_tell(staff->roster, party, staff->now) ? party : fallback;
-}
-
-bool work_is_pending_call(const Case *c, const FollowUp *f)
-{
-        return f->kind == FOLLOW_UP_CALL && c->last_attempt_at.us < f->due_at.us;
-}
 
 int work_unread_note_load(Store *store, const Case *c, Arena *arena, const CaseEvent **ret)
 {
@@ -59,148 +45,85 @@ int work_unread_note_load(Store *store, const Case *c, Arena *arena, const CaseE
         return MIN_OF(count, 0);
 }
 
-static bool follow_up_is_task(const Case *c, const FollowUp *f)
-{
-        if (f->kind == FOLLOW_UP_COMMITMENT || f->kind == FOLLOW_UP_HELP || f->kind == FOLLOW_UP_REPLY)
-                return true;
-        if (f->kind == FOLLOW_UP_OUTCOME)
-                return c->state == CASE_CLOSED;
-        return work_is_pending_call(c, f);
-}
+/* ---- one item ---------------------------------------------------------------------------------------------------- */
 
-static int tasks_load(QueueBuild *b)
+WorkItem work_item_new(const Case *c, const Work *work)
 {
-        Case *cases = NULL;
-        const int count = store_work_with_follow_ups(b->store, b->scratch, &cases);
-        for (int i = 0; i < count; i++)
-                for (size_t j = 0; j < cases[i].follow_ups.count; j++) {
-                        Task t = { .c = &cases[i], .follow_up = &cases[i].follow_ups.items[j] };
-                        if (!follow_up_is_task(t.c, t.follow_up))
-                                continue;
-                        t.owner = notifiable_party_or_fallback(&b->staff, t.c->owner, b->staff.catch_all);
-                        Party fallback = t.owner;
-                        if (t.follow_up->kind == FOLLOW_UP_HELP) {
-                                const Text manager = roster_manager(b->staff.roster, t.owner, b->staff.now);
-                                fallback = notifiable_party_or_fallback(&b->staff, manager, b->staff.catch_all);
-                        }
-                        t.keeper = notifiable_party_or_fallback(&b->staff, t.follow_up->who, fallback);
-                        const Covering covering =
-                                t.follow_up->kind == FOLLOW_UP_HELP ? COVERING_REQUESTS : COVERING_CURRENT_WORK;
-                        t.stand_in = substitute_find(&b->staff, t.keeper, covering, TEXT_NONE, b->scratch).party;
-                        b->tasks = arena_grow(b->scratch, b->tasks, b->task_count, &b->task_capacity, sizeof(Task));
-                        b->tasks[b->task_count++] = t;
-                }
-        return MIN_OF(count, 0);
-}
-
-static void absent_owners_find(QueueBuild *b)
-{
-        const Staff *staff = &b->staff;
-        b->absent = arena_array(b->scratch, AbsentOwner, staff->absences.count);
-        for (const Absence *a = staff->absences.items; a < staff->absences.items + staff->absences.count; a++) {
-                const Party owner = absence_at(staff->absences, a->person, staff->now) == a
-                                            ? roster_party(staff->roster, a->person, staff->now)
-                                            : (Party){ 0 };
-                if (!owner.person)
-                        continue;
-                const Party substitute =
-                        substitute_find(staff, owner, COVERING_CURRENT_WORK, TEXT_NONE, b->scratch).party;
-                const WallTime back_at = absence_back_at(staff->absences, a->person, staff->now);
-                b->absent[b->absent_count++] = (AbsentOwner){ a->person, back_at, substitute };
+        const bool is_own = work_rules(work->kind)->is_owners;
+        WorkItem item = { .case_number = c->number,
+                          .kind = work->kind,
+                          .due = work->due_at,
+                          .is_overdue = work->is_overdue,
+                          .who = party_id(work->assignee),
+                          .territory = c->territory,
+                          .severity = c->severity };
+        if (work->cover != COVER_NONE)
+                item.substitute = party_id(work->acting);
+        if (!is_own) {
+                item.due = work->follow_up->due_at;
+                item.event = work->follow_up->number;
+                item.what = work->follow_up->what;
         }
+        return item;
 }
 
-static void item_add(const QueueBuild *b, const Case *c, WorkItem item, WorkQueue *queue)
+int work_item_load_text(Store *store, Arena *arena, WorkItem *item)
 {
-        item.case_number = c->number;
-        item.severity = c->severity;
-        const bool is_listed = queue->count > 0 && queue->items[queue->count - 1].case_number == c->number;
-        /* The workload sums the attempts, so only a case's first item carries them. */
-        item.attempts = is_listed ? 0 : c->attempts;
-        item.who = arena_text(b->arena, item.who.data ? item.who : c->owner);
+        if (item->kind != WORK_HELP && item->kind != WORK_REPLY)
+                return 0;
+
+        EventRow *row;
+        const int count = store_events_after(store, item->case_number, item->event - 1, 1, arena, &row);
+        if (count <= 0)
+                return count;
+        item->what = row->event.note;
+        if (item->kind == WORK_HELP)
+                item->who = row->event.by;
+        return 0;
+}
+
+static bool kind_is_outcome(WorkKind kind)
+{
+        return kind == WORK_RESOLUTION || kind == WORK_RESULT || kind == WORK_QUESTIONED_RESULT;
+}
+
+static WorkSection item_section(const Work *work, const Person *person, WallTime now)
+{
+        if (kind_is_outcome(work->kind)) /* It waits for an open commitment, also for an overdue one. */
+                return wall_is_set(work->starts_at) ? WORK_LATER : WORK_OUTCOME;
+        if (work->kind == WORK_COMMITMENT)
+                return zone_day(person->zone, work->due_at) <= zone_day(person->zone, now) ? WORK_NOW : WORK_LATER;
+        return wall_before(now, work->starts_at) ? WORK_LATER : WORK_NOW;
+}
+
+static void item_add(const QueueBuild *b, WorkItem item, WorkQueue *queue)
+{
+        item.who = arena_text(b->arena, item.who);
         item.what = arena_text(b->arena, item.what);
-        item.territory = arena_text(b->arena, c->territory);
+        item.substitute = arena_text(b->arena, item.substitute);
+        item.territory = arena_text(b->arena, item.territory);
         queue->items = arena_grow(b->arena, queue->items, queue->count, &queue->capacity, sizeof(WorkItem));
         queue->items[queue->count++] = item;
         queue->counts[item.section]++;
 }
 
-/* Adds a planned call or appointment. It loads the follow-up's event, because only that distinguishes the two. */
-static int planned_call_add(const QueueBuild *b, const Case *c, const FollowUp *f, WorkQueue *queue)
+/* ---- the cases' own items: the call, the review or the closing --------------------------------------------------- */
+
+static void own_item_add(const QueueBuild *b, const Case *c, const Work *work, const Person *person, WorkQueue *queue)
 {
-        EventRow *event = NULL;
-        const int count = store_events_after(b->store, c->number, f->number - 1, 1, b->scratch, &event);
-        const bool is_plan = count > 0 && event->event.kind == EVENT_PLAN;
-        const WorkItem item = {
-                .kind = is_plan ? WORK_CALL : WORK_APPOINTMENT,
-                .section = wall_before(b->staff.now, f->due_at) ? WORK_LATER : WORK_NOW,
-                .due = f->due_at,
-                .is_overdue = case_is_overdue(c, b->staff.now) || case_is_unresolved(c, b->staff.now),
-                .event = f->number,
-                .who = f->who,
-        };
-        item_add(b, c, item, queue);
-        return MIN_OF(count, 0);
+        WorkItem item = work_item_new(c, work);
+        item.section = item_section(work, person, b->staff.now);
+        if (item.section == WORK_LATER)
+                item.due = work->starts_at;
+        else if (item.section == WORK_OUTCOME)
+                item.due = c->contacted_at;
+        item_add(b, item, queue);
 }
 
-/* Returns the time at which the next contact attempt is due, or WALL_NONE if there is no wait. After the last
- * attempt that pauses escalation, the next is due when it would count towards "unreachable". A more severe response
- * ends the wait, and so does a corrected phone number, which unsets apart_until. */
-static WallTime next_attempt_time(const Case *c)
-{
-        const bool waits = wall_is_set(c->apart_until) && !wall_before(c->last_attempt_at, c->submitted_at);
-        if (!waits)
-                return WALL_NONE;
-        return wall_is_set(c->retry_at) ? c->retry_at : wall_later(c->apart_until, c->paused_until);
-}
-
-/* Returns the item for recording the outcome. It is postponed until the last commitment is due, because the outcome
- * is not known before. */
-static WorkItem outcome_item_make(const Case *c, WallTime now)
-{
-        const FollowUp *last = follow_up_last(c->follow_ups, FOLLOW_UP_COMMITMENT);
-        return (WorkItem){ .kind = WORK_RESULT,
-                           .section = last ? WORK_LATER : WORK_OUTCOME,
-                           .due = last ? last->due_at : c->contacted_at,
-                           .is_overdue = case_is_unresolved(c, now) };
-}
-
-/* Returns true if the appointment is later than the open case's deadline. The customer has then complained again
- * since it was agreed, so a call is due as well. */
-static bool appointment_is_after_deadline(const Case *c, const FollowUp *f)
-{
-        return c->state == CASE_OPEN && f->is_appointment && wall_before(case_call_by(c), f->due_at);
-}
-
-static int case_items_add(const QueueBuild *b, const Case *c, WorkQueue *queue)
-{
-        bool is_scheduled = false;
-        for (size_t i = 0; i < c->follow_ups.count; i++) {
-                const FollowUp *f = &c->follow_ups.items[i];
-                if (!work_is_pending_call(c, f))
-                        continue;
-                const int r = planned_call_add(b, c, f, queue);
-                if (r < 0)
-                        return r;
-                is_scheduled |= !appointment_is_after_deadline(c, f);
-        }
-        if (is_scheduled)
-                return 0;
-        const WallTime start = wall_later(next_attempt_time(c), c->silence != 0 ? c->silenced_until : WALL_NONE);
-        const bool is_later = wall_before(b->staff.now, start);
-        const WorkItem call = { .kind = c->mode == MODE_UNIT ? WORK_REVIEW : WORK_CALL,
-                                .section = is_later ? WORK_LATER : WORK_NOW,
-                                .due = is_later ? start : call_due_at(c),
-                                .is_overdue = case_is_overdue(c, b->staff.now) };
-        item_add(b, c, c->state == CASE_OPEN ? call : outcome_item_make(c, b->staff.now), queue);
-        return 0;
-}
-
-/* Adds the owner's cases to the queue. For a substitute's queue, back_at is the time at which the owner returns, and
- * only the contacted cases that must be resolved before then are added. If back_at is unset, all cases are added. */
-static int owner_cases_add(const QueueBuild *b, Text owner, WallTime back_at, WorkQueue *queue)
+static int owner_cases_add(const QueueBuild *b, Text owner, const Person *person, WorkQueue *queue)
 {
         CLEANUP(arena_freep) Arena *rows = arena_new(1 << 16);
+
         /* Critical cases are loaded separately, so that the limit cannot hide them. */
         for (int are_critical = 0; are_critical <= 1; are_critical++) {
                 Case *cases = NULL;
@@ -208,72 +131,94 @@ static int owner_cases_add(const QueueBuild *b, Text owner, WallTime back_at, Wo
                 if (count < 0)
                         return count;
                 queue->is_partial |= count == b->limit;
-                for (int i = 0; i < count; i++) {
-                        if (!wall_is_set(back_at)) {
-                                const int r = case_items_add(b, &cases[i], queue);
-                                if (r < 0)
-                                        return r;
-                        } else if (case_is_unresolved(&cases[i], back_at)) {
-                                item_add(b, &cases[i], outcome_item_make(&cases[i], b->staff.now), queue);
-                        }
+
+                for (const Case *c = cases; c < cases + count; c++) {
+                        const Work *own = case_work(c, &b->staff, rows).items;
+                        if (!own->is_scheduled && work_belongs_to(own, person->id))
+                                own_item_add(b, c, own, person, queue);
+                        if (text_equal(owner, person->id))
+                                queue->attempts += c->attempts;
                 }
         }
         return 0;
 }
 
-static int help_or_reply_item_add(const QueueBuild *b, const Task *t, WorkQueue *queue)
+static void absent_owners_find(QueueBuild *b)
 {
-        EventRow *row = NULL;
-        const FollowUp *f = t->follow_up;
-        const bool is_reply = f->kind == FOLLOW_UP_REPLY;
-        const int count = store_events_after(b->store, t->c->number, f->number - 1, 1, b->scratch, &row);
-        if (count > 0)
-                item_add(b, t->c,
-                         (WorkItem){ .kind = is_reply ? WORK_REPLY : WORK_HELP,
-                                     .section = WORK_NOW,
-                                     .due = f->due_at,
-                                     .is_overdue = is_reply && wall_before(f->due_at, b->staff.now),
-                                     .event = f->number,
-                                     .who = is_reply ? f->who : row->event.by,
-                                     .what = row->event.note },
-                         queue);
-        return MIN_OF(count, 0);
+        const Staff *staff = &b->staff;
+        b->absent = arena_array(b->scratch, AbsentOwner, staff->absences.count);
+        for (const Absence *a = staff->absences.items; a < staff->absences.items + staff->absences.count; a++) {
+                const Person *owner = roster_person(staff->roster, a->person, staff->now);
+                if (!owner || absence_until_return(staff->absences, a->person, staff->now) != a)
+                        continue;
+                const Substitute found =
+                        substitute_find(staff, (Party){ owner }, COVERING_CURRENT_WORK, TEXT_NONE, b->scratch);
+                b->absent[b->absent_count++] = (AbsentOwner){ a->person, found.party };
+        }
 }
 
-static int task_item_add(const QueueBuild *b, const Task *t, const Person *person, WorkQueue *queue)
+/* Adds the cases of the person, of their groups, and of the absent colleagues for whom they substitute. */
+static int own_items_add(const QueueBuild *b, const Person *person, WorkQueue *queue)
 {
-        const FollowUp *f = t->follow_up;
-        const bool is_owner = party_includes(t->owner, person->id);
-        const bool is_keeper = party_includes(t->keeper, person->id) || party_includes(t->stand_in, person->id);
-        /* The owner already got this call with the case, unless the limit cut the case off. */
-        if (f->kind == FOLLOW_UP_CALL)
-                return (is_owner ? queue->is_partial : is_keeper) ? planned_call_add(b, t->c, f, queue) : 0;
-        if (f->kind == FOLLOW_UP_HELP)
-                return is_keeper ? help_or_reply_item_add(b, t, queue) : 0;
-        if (f->kind == FOLLOW_UP_REPLY) {
-                const bool has_to_answer = is_owner || (is_keeper && !reply_has_returned(&b->staff, t->c, f));
-                return has_to_answer ? help_or_reply_item_add(b, t, queue) : 0;
+        const Roster *roster = b->staff.roster;
+        int r = owner_cases_add(b, person->id, person, queue);
+        for (size_t i = 0; i < roster->group_count && r >= 0; i++)
+                if (group_has(&roster->groups[i], person->id))
+                        r = owner_cases_add(b, roster->groups[i].id, person, queue);
+        for (size_t i = 0; i < b->absent_count && r >= 0; i++)
+                if (party_includes(b->absent[i].substitute, person->id))
+                        r = owner_cases_add(b, b->absent[i].id, person, queue);
+        return r;
+}
+
+/* ---- the other items --------------------------------------------------------------------------------------------- */
+
+static int task_cases_load(QueueBuild *b)
+{
+        Case *cases = NULL;
+        const int count = store_work_with_follow_ups(b->store, b->scratch, &cases);
+        if (count < 0)
+                return count;
+
+        b->task_cases = arena_array(b->scratch, TaskCase, (size_t)count);
+        for (const Case *c = cases; c < cases + count; c++) {
+                const Party owner = roster_owner(b->staff.roster, c->owner, b->staff.now);
+                b->task_cases[b->task_case_count++] = (TaskCase){ c, owner, case_work(c, &b->staff, b->scratch) };
         }
-        if (f->kind == FOLLOW_UP_OUTCOME && is_keeper)
-                item_add(b, t->c,
-                         (WorkItem){
-                                 .kind = WORK_RESULT, .section = WORK_OUTCOME, .due = f->due_at, .event = f->number },
-                         queue);
-        if (f->kind == FOLLOW_UP_OUTCOME || (!is_keeper && !is_owner))
-                return 0;
-        const bool is_due = zone_day(person->zone, f->due_at) <= zone_day(person->zone, b->staff.now);
-        WorkItem item = { .kind = WORK_COMMITMENT,
-                          .section = is_due ? WORK_NOW : WORK_LATER,
-                          .due = f->due_at,
-                          .is_overdue = wall_before(f->due_at, b->staff.now),
-                          .event = f->number,
-                          .who = f->who,
-                          .what = f->what };
-        if (!is_keeper)
-                item.section = WORK_REFERRED;
-        item_add(b, t->c, item, queue);
         return 0;
 }
+
+static int task_add(const QueueBuild *b, const TaskCase *t, const Work *work, const Person *person, WorkQueue *queue)
+{
+        const bool is_theirs = work_belongs_to(work, person->id);
+        if (!is_theirs && !(work_rules(work->kind)->is_shown_to_owner && party_includes(t->owner, person->id)))
+                return 0;
+
+        WorkItem item = work_item_new(t->c, work);
+        item.section = is_theirs ? item_section(work, person, b->staff.now) : WORK_REFERRED;
+        if (work_is_timed_call(work)) /* It may stand for the case's own item, which comes first. */
+                item.is_overdue = t->c->state != CASE_CLOSED && t->work.items[0].is_overdue;
+
+        const int r = work_item_load_text(b->store, b->scratch, &item);
+        if (r >= 0)
+                item_add(b, item, queue);
+        return r;
+}
+
+static int tasks_add(const QueueBuild *b, const Person *person, WorkQueue *queue)
+{
+        for (const TaskCase *t = b->task_cases; t < b->task_cases + b->task_case_count; t++)
+                for (const Work *work = t->work.items; work < t->work.items + t->work.count; work++) {
+                        if (work_rules(work->kind)->is_owners)
+                                continue;
+                        const int r = task_add(b, t, work, person, queue);
+                        if (r < 0)
+                                return r;
+                }
+        return 0;
+}
+
+/* ---- the queue --------------------------------------------------------------------------------------------------- */
 
 static int64_t item_due_minute(const WorkItem *item)
 {
@@ -295,7 +240,7 @@ static int item_compare(const void *a, const void *b)
                                     { y->severity, x->severity },
                                     { x->due.us, y->due.us },
                                     { x->case_number, y->case_number },
-                                    { x->kind == WORK_RESULT, y->kind == WORK_RESULT },
+                                    { kind_is_outcome(x->kind), kind_is_outcome(y->kind) },
                                     { x->event, y->event } };
         for (size_t i = 0; i < COUNT_OF(keys); i++)
                 if (keys[i][0] != keys[i][1])
@@ -305,29 +250,13 @@ static int item_compare(const void *a, const void *b)
 
 static int queue_build(const QueueBuild *b, const Person *person, WorkQueue *queue)
 {
-        const Roster *roster = b->staff.roster;
-        int r = owner_cases_add(b, person->id, WALL_NONE, queue);
+        int r = own_items_add(b, person, queue);
         if (r < 0)
                 return r;
-        for (size_t i = 0; i < roster->group_count; i++) {
-                if (!group_has(&roster->groups[i], person->id))
-                        continue;
-                r = owner_cases_add(b, roster->groups[i].id, WALL_NONE, queue);
-                if (r < 0)
-                        return r;
-        }
-        for (size_t i = 0; i < b->absent_count; i++) {
-                if (!party_includes(b->absent[i].stand_in, person->id))
-                        continue;
-                r = owner_cases_add(b, b->absent[i].id, b->absent[i].back_at, queue);
-                if (r < 0)
-                        return r;
-        }
-        for (size_t i = 0; i < b->task_count; i++) {
-                r = task_item_add(b, &b->tasks[i], person, queue);
-                if (r < 0)
-                        return r;
-        }
+        r = tasks_add(b, person, queue);
+        if (r < 0)
+                return r;
+
         if (queue->count > 1)
                 qsort(queue->items, queue->count, sizeof(WorkItem), item_compare);
         return 0;
@@ -342,7 +271,7 @@ static int queues_build(Session *session, TextList people, WallTime now, int64_t
                          .scratch = scratch,
                          .limit = limit };
         WorkQueue *queues = arena_array(arena, WorkQueue, people.count);
-        int r = tasks_load(&b);
+        int r = task_cases_load(&b);
         if (r < 0)
                 return r;
         absent_owners_find(&b);
@@ -373,10 +302,6 @@ int work_queue_build_first_items(Session *session, Text person, WallTime now, Ar
                         return r;
         }
 }
-
-static const char *const work_kind_texts[WORK_KIND_MAX] = { "appointment", "call", "commitment", "review",
-                                                            "outcome",     "help", "reply" };
-DEFINE_TEXT(WorkKind, work_kind)
 
 static const char *const work_section_texts[WORK_SECTION_MAX] = { "now", "later", "outcome", "referred" };
 DEFINE_TEXT(WorkSection, work_section)

@@ -285,7 +285,7 @@ Rehearsal *rehearsal_new(Config *config, Reaction reaction)
         config->signals = (SignalPlan){ 0 };
         config->reports.second_score = SPAN_ZERO;
         config->reports.confirm.percent = 0;
-        config->links_cases = false; /* which only adds words */
+        config->links_cases = config->links_colleagues = false; /* which only adds words */
         r->stage = (Stage){ .arena = arena,
                             .config = config,
                             .hooks = { .prepare = calls_make, .send = message_count, .review = turn_review },

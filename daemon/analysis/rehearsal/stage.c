@@ -137,8 +137,10 @@ RecordClass stage_record(Stage *s, const Source *source, const Place *place, Tex
         s->classifier->keep.growing = session_writer(s->session)->growing;
         const SurveyRecord survey_record = { s->config, source, place, value, s->now };
         RecordClass judged = classifier_process(s->classifier, &survey_record, &answer, &reason);
-        if (answer.memory)
+        if (answer.memory) {
+                answer.arrived_at = s->now;
                 batch_add(stage_batch(s), INPUT_RESPONSE)->response.kept = answer;
+        }
         if (judged == RECORD_UNREADABLE) {
                 Batch *batch = stage_batch(s);
                 Text kept = arena_text(batch->arena, value);

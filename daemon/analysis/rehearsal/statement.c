@@ -944,7 +944,7 @@ static void do_expect_queue(World *w, StoryLine *line)
                         buffer_putf(&b, "%s%s:", i > 0 ? "; " : "", work_section_text(item->section));
                 else
                         buffer_put_char(&b, ',');
-                buffer_putf(&b, " %s %lld", work_kind_text(item->kind), (long long)item->case_number);
+                buffer_putf(&b, " %s %lld", work_rules(item->kind)->name, (long long)item->case_number);
         }
         const Text is = queue->count > 0 ? buffer_text(&b) : TEXT("empty");
         if (!text_equal(is, line->stars[1]))

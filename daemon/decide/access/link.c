@@ -3,14 +3,11 @@
 #include <errno.h>
 
 #include "case/delivery_key.h"
-#include "case/overdue.h"
 #include "case/substitute.h"
-#include "config/team_channel.h"
-#include "store/outbox.h"
-
-enum {
-        NOTIFICATIONS_MAX = 1000 /* how many of a case's newest notifications are searched */
-};
+#include "case/work.h"
+#include "link_parts.h"
+#include "store/events.h"
+#include "txn/history.h"
 
 Principal principal_at_work(Session *session, Text id, WallTime now)
 {
@@ -30,22 +27,6 @@ Principal principal_at_work(Session *session, Text id, WallTime now)
         return p;
 }
 
-/* Returns 1 if the person has got a notification that asks for the owner's work, 0 if not, or a negative errno. */
-static int owners_work_was_sent_to(Store *store, const Case *c, Text person, Arena *arena)
-{
-        Delivery *rows;
-        const int count =
-                store_deliveries(store, &(DeliveryFilter){ c->number, .limit = NOTIFICATIONS_MAX }, arena, &rows);
-        for (int i = 0; i < count; i++) {
-                const Delivery *row = &rows[i];
-                const bool is_forwarded_work = row->instead_of.data && delivery_is_to_assignee(row);
-                const bool is_owners_work = is_forwarded_work || row->why == RECIPIENT_DELEGATE;
-                if (is_owners_work && text_equal(row->recipient, person) && !delivery_has_ended_unsent(row))
-                        return 1;
-        }
-        return MIN_OF(count, 0);
-}
-
 int principal_add_cover(Session *session, const Case *c, Arena *arena, Principal *p)
 {
         if (!p->person.data || p->kind == PRINCIPAL_TEAM || text_equal(p->person, c->owner))
@@ -53,8 +34,8 @@ int principal_add_cover(Session *session, const Case *c, Arena *arena, Principal
         Txn tx = txn_new(session, arena, p->now);
         const Staff staff = txn_staff(&tx);
         const Party owner = roster_party(staff.roster, c->owner, p->now);
-        const FollowUp *reply = follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
-        if (reply && principal_has_owner_rights(p, reply->who) && !reply_has_returned(&staff, c, reply)) {
+        const Work *reply = work_find(case_work(c, &staff, arena), WORK_REPLY);
+        if (reply && work_belongs_to(reply, p->person)) {
                 p->covered_case = c->number;
                 return 0;
         }
@@ -63,15 +44,13 @@ int principal_add_cover(Session *session, const Case *c, Arena *arena, Principal
                 return 0;
         if (!party_includes(substitute_find(&staff, owner, COVERING_REQUESTS, TEXT_NONE, arena).party, p->person))
                 return 0;
-        const int was_sent = owners_work_was_sent_to(tx.store, c, p->person, arena);
+        const int was_sent = history_colleagues_work_was_sent_to(&tx, c, p->person);
         if (was_sent > 0)
                 p->covered_case = c->number;
         return MIN_OF(was_sent, 0);
 }
 
-/* Returns whether `person` is `other`, or stands in for `other` during an absence or a day off. The owner never stands
- * in for their own manager or colleague. */
-static bool is_or_stands_in_for(const Subject *s, Text person, Text other)
+bool is_or_stands_in_for(const Subject *s, Text person, Text other)
 {
         if (text_equal(person, other))
                 return true;
@@ -81,26 +60,24 @@ static bool is_or_stands_in_for(const Subject *s, Text person, Text other)
         return party_includes(substitute_find(&staff, party, COVERING_REQUESTS, excluded, s->memory).party, person);
 }
 
-static bool is_responsible_for_follow_up(const Subject *s, Text person, const FollowUp *f)
+static WorkList subject_work(const Subject *s)
 {
         const Staff staff = ladder_staff(&s->scene);
-        if (f->kind == FOLLOW_UP_REPLY && reply_has_returned(&staff, &s->c, f))
-                return is_or_stands_in_for(s, person, s->c.owner);
-        return is_or_stands_in_for(s, person, f->who) || group_has(roster_group(s->scene.roster, f->who), person);
+        return case_work(&s->c, &staff, s->memory);
 }
 
-static bool has_follow_up(const Subject *s, Text person)
+bool principal_has_part_in_work(const Principal *p, WorkList list)
 {
-        for (size_t i = 0; i < s->c.follow_ups.count; i++)
-                if (is_responsible_for_follow_up(s, person, &s->c.follow_ups.items[i]))
+        for (const Work *work = list.items; work < list.items + list.count; work++)
+                if (work_belongs_to(work, p->person) || principal_supervises(p, party_id(work->assignee)))
                         return true;
         return false;
 }
 
 bool access_has_to_answer(const Subject *s, Text person)
 {
-        const FollowUp *reply = follow_up_last(s->c.follow_ups, FOLLOW_UP_REPLY);
-        return reply && is_responsible_for_follow_up(s, person, reply);
+        const Work *reply = work_find(subject_work(s), WORK_REPLY);
+        return reply && work_belongs_to(reply, person);
 }
 
 RecipientKind access_role(const Subject *s, Text person)
@@ -121,7 +98,7 @@ RecipientKind access_role(const Subject *s, Text person)
                 { has_left && is_or_stands_in_for(s, person, party_director(last)), RECIPIENT_DIRECTOR },
                 { owner.person && text_equal(owner.person->delegate, person), RECIPIENT_DELEGATE },
                 { text_equal(party_id(catch_all), person) || group_has(catch_all.group, person), RECIPIENT_CATCH_ALL },
-                { has_follow_up(s, person), RECIPIENT_PERSON },
+                { work_list_involves(subject_work(s), person), RECIPIENT_PERSON },
                 /* This holds even after the substitute has replied to the customer. */
                 { is_or_stands_in_for(s, person, s->c.owner), RECIPIENT_DELEGATE },
         };
@@ -142,9 +119,7 @@ static bool was_claimed_from_group(const Principal *p, const EventRow *newest, i
         return before && before->event.owner_is_group && principal_has_owner_rights(p, before->event.owner);
 }
 
-/* Returns whether a route's `inform` or a step has named the message's recipient. Steps that tell the owner or a
- * superior name only a role. */
-static bool names_recipient(const Subject *s, const Delivery *row)
+bool names_recipient(const Subject *s, const Delivery *row)
 {
         if (row->why == RECIPIENT_INFORM)
                 return true;
@@ -163,9 +138,7 @@ static bool is_about_open_work(const Case *c, const Delivery *row)
         return row->epoch == c->epoch && (c->state != CASE_CLOSED || c->follow_ups.count > 0);
 }
 
-/* Returns whether the person for whom a forwarded message was meant still cannot get it: all their channels are
- * disabled, or their own copy has failed. */
-static bool intended_recipient_is_unreachable(const Txn *tx, const Delivery *forwarded, const Delivery *rows, int count)
+bool intended_recipient_is_unreachable(const Txn *tx, const Delivery *forwarded)
 {
         const Person *intended = roster_person(&tx->config->roster, forwarded->instead_of, tx->now);
         if (!intended)
@@ -173,13 +146,13 @@ static bool intended_recipient_is_unreachable(const Txn *tx, const Delivery *for
         bool has_channel = false;
         for (size_t i = 0; i < intended->channel_count; i++)
                 has_channel |= !session_address_is_disabled(tx->session, intended->channels[i], intended->id);
+        if (!has_channel)
+                return true;
 
-        Delivery theirs = *forwarded;
-        theirs.recipient = intended->id;
-        bool has_state[DELIVERY_STATE_MAX] = { false };
-        for (int i = 0; i < count; i++)
-                has_state[rows[i].state] |= delivery_is_same_notification(&rows[i], &theirs);
-        return !has_channel || (has_state[DELIVERY_FAILED] && !has_state[DELIVERY_ACCEPTED]);
+        MessageStates theirs;
+        if (history_message_states(tx, forwarded, intended->id, &theirs) < 0)
+                return false;
+        return theirs.has[DELIVERY_FAILED] && !theirs.has[DELIVERY_ACCEPTED];
 }
 
 /* Returns 1 if a notification gives the person a part in the case that no role shows: the configuration names them or
@@ -188,17 +161,14 @@ static bool intended_recipient_is_unreachable(const Txn *tx, const Delivery *for
 static int is_involved_by_notification(const Txn *tx, const Subject *s, Text person, int32_t hand_over)
 {
         Delivery *rows;
-        const DeliveryFilter filter = { s->c.number, .limit = NOTIFICATIONS_MAX };
-        const int count = store_deliveries(tx->store, &filter, tx->arena, &rows);
+        const int count = history_messages_list(tx, &s->c, person, &rows);
         for (int i = 0; i < count; i++) {
                 const Delivery *row = &rows[i];
-                if (!text_equal(row->recipient, person) || row->state == DELIVERY_DROPPED)
-                        continue;
                 const Text intended = row->instead_of.data ? row->instead_of : person;
                 if (row->sequence >= hand_over && names_recipient(s, row) && is_or_stands_in_for(s, person, intended))
                         return 1;
                 if (row->instead_of.data && is_about_open_work(&s->c, row) &&
-                    intended_recipient_is_unreachable(tx, row, rows, count))
+                    intended_recipient_is_unreachable(tx, row))
                         return 1;
         }
         return MIN_OF(count, 0);
@@ -211,7 +181,7 @@ static int is_involved(const Txn *tx, const Subject *s, const Principal *holder)
         int r = principal_add_cover(tx->session, &s->c, tx->arena, &p);
         if (r < 0)
                 return r;
-        if (has_follow_up(s, p.person) || access_decide(&p, OPERATION_SETTLE, &s->c) != ACCESS_NONE)
+        if (principal_has_part_in_work(&p, subject_work(s)) || access_decide(&p, OPERATION_ACT, &s->c) != ACCESS_NONE)
                 return 1;
 
         EventRow *events;
@@ -262,28 +232,7 @@ int access_had_work(Store *store, int64_t number, Text person, Arena *arena)
         if (events_name_owner(events, count, person))
                 return 1;
 
-        Delivery *rows;
-        count = store_deliveries(store, &(DeliveryFilter){ number, .limit = NOTIFICATIONS_MAX }, arena, &rows);
-        for (int i = 0; i < count; i++) {
-                const Delivery *row = &rows[i];
-                const bool is_work = row->instead_of.data || delivery_is_to_assignee(row);
-                if (is_work && text_equal(row->recipient, person) && !delivery_has_ended_unsent(row))
-                        return 1;
-        }
-        return MIN_OF(count, 0);
-}
-
-/* Returns 0 if the person has a notification about the case whose link has not expired; otherwise -ENOENT. */
-static int recent_notification_require(Store *store, const Principal *p, int64_t number, Arena *arena)
-{
-        Delivery *rows;
-        const int count =
-                store_deliveries(store, &(DeliveryFilter){ number, .limit = NOTIFICATIONS_MAX }, arena, &rows);
-        for (int i = 0; i < count; i++)
-                if (text_equal(rows[i].recipient, p->person) && !is_for_customer(rows[i].message) &&
-                    rows[i].state != DELIVERY_DROPPED && wall_before(p->now, wall_add(rows[i].due_at, LINK_LASTS)))
-                        return 0;
-        return count < 0 ? count : -ENOENT;
+        return history_work_was_sent_to(&(Txn){ .store = store, .arena = arena }, &(Case){ .number = number }, person);
 }
 
 /* Returns 0 if the person has ever owned the case or acted on it, and so may learn who has it now; otherwise
@@ -308,14 +257,19 @@ int access_check_without_link(Session *session, const Principal *p, int64_t numb
         int r = p->person.data ? subject_load(&tx, number, false, &s) : -ENOENT;
         if (r < 0)
                 return r;
-        const bool has_part = role_opens_case(access_role(&s, p->person)) || has_follow_up(&s, p->person) ||
-                              access_decide(p, OPERATION_SETTLE, &s.c) != ACCESS_NONE;
+        const bool has_part = role_opens_case(access_role(&s, p->person)) ||
+                              principal_has_part_in_work(p, subject_work(&s)) ||
+                              access_decide(p, OPERATION_ACT, &s.c) != ACCESS_NONE;
         const bool reads_all = p->is_case_reader && !s.c.is_drill;
         subject_done(&s);
         if (has_part || reads_all)
                 return 0;
-        r = recent_notification_require(tx.store, p, number, arena);
-        return r == -ENOENT ? past_involvement_require(tx.store, p, number, arena) : r;
+
+        /* They could have a link that has not expired. */
+        r = history_has_message_since(&tx, &(Case){ .number = number }, p->person, wall_sub(p->now, LINK_LASTS));
+        if (r != 0)
+                return MIN_OF(r, 0);
+        return past_involvement_require(tx.store, p, number, arena);
 }
 
 static bool message_asks_to_act(Message message)
@@ -360,164 +314,4 @@ int access_history_end(Store *store, const CaseLink *link, Arena *arena, int32_t
                         *ret = INT32_MAX;
         }
         return MIN_OF(count, 0);
-}
-
-Principal principal_of_team_link(const Config *config, const Link *link, Text actor, WallTime now)
-{
-        const Channel *channel = config_channel(config, link->team);
-        const Person *person = roster_person(&config->roster, actor, now);
-        if (!channel || !channel->is_team)
-                return (Principal){ 0 };
-        return (Principal){ .kind = PRINCIPAL_TEAM,
-                            .config = config,
-                            .now = now,
-                            .person = channel_is_listed_by_person(channel, person) ? person->id : TEXT_NONE,
-                            .scope = API_ACT,
-                            .linked_case = link->case_number,
-                            .is_summary = link->is_summary };
-}
-
-static bool channel_is_listed_by_owner(const Channel *channel, const Roster *roster, Text owner, WallTime now)
-{
-        const Party party = roster_party(roster, owner, now);
-        for (size_t i = 0; party.group && i < party.group->member_count; i++)
-                if (channel_is_listed_by_person(channel, roster_person(roster, party.group->members[i], now)))
-                        return true;
-        return channel_is_listed_by_person(channel, party.person);
-}
-
-/* Returns 1 if the case has belonged to people of the channel ever since the link's message, 0 if not, or a negative
- * errno. A hand-over that was undone does not count. */
-static int case_has_stayed_in_channel(const Txn *tx, const Link *link, const Channel *channel, const Case *c)
-{
-        const Roster *roster = &tx->config->roster;
-        if (!channel_is_listed_by_owner(channel, roster, c->owner, tx->now))
-                return 0;
-
-        EventRow *newest;
-        const int count = store_events(tx->store, c->number, PAGE_ALL, tx->arena, &newest);
-        if (count < 0)
-                return count;
-        for (int i = 0; i < count; i++) {
-                const CaseEvent *e = &newest[i].event;
-                if (!e->owner.data || e->kind == EVENT_UNDO || events_is_undone(newest, i))
-                        continue;
-                if (!channel_is_listed_by_owner(channel, roster, e->owner, tx->now) &&
-                    !channel_is_listed_by_owner(channel, roster, e->owner, e->at))
-                        return 0;
-                if (newest[i].sequence <= link->sequence)
-                        break;
-        }
-        return 1;
-}
-
-/* Returns the open follow-up that the message is about, or NULL. */
-static const FollowUp *message_open_follow_up(const Case *c, const Delivery *row)
-{
-        if (delivery_is_help_request(row))
-                return follow_up_find(c->follow_ups, row->sequence);
-        if (!delivery_is_customer_note(row))
-                return delivery_follow_up(c, row);
-        const FollowUp *reply = follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
-        return reply && reply->number <= row->sequence ? reply : NULL;
-}
-
-static bool is_owners_superior(const Subject *s, Text person)
-{
-        const RecipientKind role = access_role(s, person);
-        return role == RECIPIENT_MANAGER || role == RECIPIENT_DIRECTOR || party_includes(s->scene.catch_all, person);
-}
-
-/* Returns the most that the message's purpose still justifies for `person`, for whom it was meant. */
-static AccessLevel message_purpose_level(const Subject *s, const Delivery *row, Text person)
-{
-        const FollowUp *work = message_open_follow_up(&s->c, row);
-        const bool has_ended = is_of_follow_up(row->message) ? !work : row->epoch != s->c.epoch;
-        if (has_ended || delivery_is_to_former_owner(row))
-                return ACCESS_NONE;
-        if (work && is_responsible_for_follow_up(s, person, work))
-                return ACCESS_FULL;
-
-        if (row->why == RECIPIENT_OWNER)
-                return party_includes(s->scene.owner, person) ? ACCESS_FULL : ACCESS_NONE;
-        if (row->why == RECIPIENT_MANAGER || row->why == RECIPIENT_DIRECTOR || row->why == RECIPIENT_CATCH_ALL)
-                return is_owners_superior(s, person) ? ACCESS_FULL : ACCESS_PARTIAL;
-        const bool is_named = names_recipient(s, row);
-        if (row->why == RECIPIENT_DELEGATE)
-                return is_named || is_or_stands_in_for(s, person, s->c.owner) ? ACCESS_FULL : ACCESS_NONE;
-        return is_named ? ACCESS_PARTIAL : ACCESS_NONE;
-}
-
-/* `rows` are all the notifications about the case. */
-static AccessLevel message_level(const Txn *tx, const Subject *s, const Delivery *row, const Delivery *rows, int count)
-{
-        const AccessLevel own = message_purpose_level(s, row, row->recipient);
-        if (!row->instead_of.data || own == ACCESS_FULL)
-                return own;
-        const bool still_covers = is_or_stands_in_for(s, row->recipient, row->instead_of) ||
-                                  intended_recipient_is_unreachable(tx, row, rows, count);
-        return still_covers ? message_purpose_level(s, row, row->instead_of) : ACCESS_NONE;
-}
-
-/* Finds the most that the link's own message still justifies. One event may cause several messages with the same
- * link. */
-static int team_link_message_level(const Txn *tx, const Link *link, const Subject *s, AccessLevel *ret)
-{
-        Delivery *rows;
-        const DeliveryFilter filter = { s->c.number, .limit = NOTIFICATIONS_MAX };
-        const int count = store_deliveries(tx->store, &filter, tx->arena, &rows);
-        if (count < 0)
-                return count;
-
-        AccessLevel best = ACCESS_NONE;
-        for (int i = 0; i < count && best != ACCESS_FULL; i++) {
-                const Delivery *row = &rows[i];
-                const bool carries_link = row->sequence == link->sequence && text_equal(row->channel, link->team) &&
-                                          text_equal(row->recipient, link->person);
-                const AccessLevel level = carries_link ? message_level(tx, s, row, rows, count) : ACCESS_NONE;
-                if (level != ACCESS_NONE)
-                        best = level;
-        }
-        *ret = best;
-        return 0;
-}
-
-static int team_principal_restrict(const Txn *tx, const Link *link, Subject *s, Principal *p)
-{
-        const Roster *roster = &tx->config->roster;
-        const Channel *channel = config_channel(tx->config, link->team);
-        int r = case_has_stayed_in_channel(tx, link, channel, &s->c);
-        if (r != 0)
-                return MIN_OF(r, 0);
-
-        AccessLevel level = ACCESS_NONE;
-        if (channel_is_listed_by_person(channel, roster_person(roster, link->person, p->now)))
-                r = team_link_message_level(tx, link, s, &level);
-
-        const Principal recipient = principal_at_work(tx->session, link->person, p->now);
-        const CaseLink own = { &recipient, &s->c, access_role(s, link->person) };
-        bool opens = false;
-        int32_t history_end = 0;
-        if (r >= 0 && level != ACCESS_NONE)
-                r = access_link_opens(tx->session, &own, tx->arena, &opens);
-        if (r >= 0 && opens)
-                r = access_history_end(tx->store, &own, tx->arena, &history_end);
-        p->is_summary |= level != ACCESS_FULL || own.role == RECIPIENT_INFORM;
-        if (history_end != INT32_MAX)
-                p->linked_case = 0;
-        return r;
-}
-
-int access_team_narrow(Session *session, const Link *link, Arena *arena, Principal *p)
-{
-        if (p->kind != PRINCIPAL_TEAM)
-                return -ENOENT;
-        Txn tx = txn_new(session, arena, p->now);
-        Subject s;
-        int r = subject_load(&tx, link->case_number, false, &s);
-        if (r < 0)
-                return r;
-        r = team_principal_restrict(&tx, link, &s, p);
-        subject_done(&s);
-        return r;
 }

@@ -1,5 +1,6 @@
 #include "cases/age.h"
 
+#include "rules/response_age.h"
 #include "store/discontinuities.h"
 #include "store/offsets.h"
 
@@ -8,7 +9,7 @@
  * original timestamps. */
 static int backlog_cutoff_load(Txn *tx, const Source *source)
 {
-        WallTime end = WALL_NEVER;
+        WallTime end = WALL_NONE; /* A simulation has no first start. */
         Discontinuity *rows = NULL;
         const int r = store_first_start(tx->store, source->topic, &end);
         const int count = r < 0 ? r : store_discontinuities(tx->store, 0, tx->arena, &rows);
@@ -23,18 +24,18 @@ static int backlog_cutoff_load(Txn *tx, const Source *source)
         return 0;
 }
 
-int age_check(Txn *tx, const KeptResponse *kept, WallTime given_at, bool *ret_is_too_old)
+int age_check(Txn *tx, const Source *source, WallTime given_at, WallTime arrived_at, bool *ret_is_too_old)
 {
-        const Source *source = kept->response->source;
-        const WallTime fresh_until = wall_add(given_at, source->max_age);
-        bool is_too_old = wall_before(fresh_until, tx->now);
-        if (is_too_old && wall_is_set(kept->arrived_at) && !wall_before(fresh_until, kept->arrived_at)) {
-                const int r = tx->history.source == source ? 0 : backlog_cutoff_load(tx, source);
-                if (r < 0)
-                        return r;
-                is_too_old = wall_before(kept->arrived_at, tx->history.ends_at);
+        /* Almost every response is recent enough to need no query. */
+        if (!response_is_too_old_to_replay(source, given_at, tx->now)) {
+                *ret_is_too_old = false;
+                return 0;
         }
-        *ret_is_too_old = is_too_old;
+        const int r = tx->history.source == source ? 0 : backlog_cutoff_load(tx, source);
+        if (r < 0)
+                return r;
+        *ret_is_too_old =
+                response_is_too_old(source, (ResponseTimes){ given_at, arrived_at, tx->now, tx->history.ends_at });
         return 0;
 }
 
@@ -43,6 +44,5 @@ int age_is_history(Txn *tx, const Response *response)
         const int r = tx->history.source == response->source ? 0 : backlog_cutoff_load(tx, response->source);
         if (r < 0)
                 return r;
-        const bool has_started = tx->history.ends_at.us != WALL_NEVER.us;
-        return has_started && wall_before(response->submitted, tx->history.ends_at);
+        return wall_before(response->submitted, tx->history.ends_at);
 }

@@ -1,11 +1,13 @@
 /* apply.c - what case_step() decided becomes rows; nothing else writes a case. */
 #include "case/delivery_key.h"
 #include "case/resolution_deadline.h"
+#include "cases/actions.h"
 #include "cases/case_log.h"
 #include "cases/erasure.h"
 #include "cases/events.h"
 #include "cases/outcome_check.h"
 #include "cases/owners.h"
+#include "cases/substitute_notice.h"
 #include "deliver/cloud_event.h"
 #include "outbox/alert_failure.h"
 #include "outbox/customer.h"
@@ -41,6 +43,8 @@ static int outcome_follow(Txn *tx, Subject *s, const CaseEvent *event, const Cas
                 r = outbox_enqueue_too_old(tx, s, &outcome->next);
         if (r >= 0)
                 r = outcome_check_notify(tx, s, event, &outcome->next);
+        if (r >= 0)
+                r = help_end_notify(tx, s, event, outcome);
         if (r >= 0)
                 r = customer_messages_decide(tx, s, event, &outcome->next);
         if (r >= 0)
@@ -87,9 +91,7 @@ static void event_step(Txn *tx, const Subject *s, WallTime kept_until, CaseEvent
 int case_apply(Txn *tx, Subject *s, CaseEvent *event, CaseOutcome *ret)
 {
         WallTime kept_until;
-        int r = event->kind == EVENT_ASSIGN ? follow_ups_hand_over(tx, s, event) : 0;
-        if (r >= 0)
-                r = case_measure(tx, s, event);
+        int r = case_measure(tx, s, event);
         if (r >= 0)
                 r = kept_work_until(tx, s, event, &kept_until);
         if (r < 0)
@@ -117,6 +119,8 @@ int case_apply(Txn *tx, Subject *s, CaseEvent *event, CaseOutcome *ret)
                 r = cohort_on_event(tx, &s->c, &ret->next, event);
         if (r >= 0)
                 r = outcome_follow(tx, s, event, ret);
+        if (r >= 0)
+                r = substitutes_notify_of_event(tx, &ret->next, event);
         if (r >= 0 && tx->config->sync_channel_count > 0)
                 r = sync_on_event(tx, &s->c, event, &ret->next);
         if (r < 0)

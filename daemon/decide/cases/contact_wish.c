@@ -8,6 +8,7 @@
 #include "store/cases.h"
 #include "store/events.h"
 #include "store/id.h"
+#include "txn/colleagues.h"
 #include "txn/situation.h"
 
 static int no_contact_note_add(Txn *tx, Subject *s, const Response *later)
@@ -49,6 +50,11 @@ int no_contact_request_record(Txn *tx, Response *response)
                 /* In another survey, the same ID may be another customer's. */
                 if (cases[i].state == CASE_CLOSED || cases[i].mode != MODE_LIVE ||
                     !(text_equal(cases[i].source, response->source->name) || source_is_manual(cases[i].source)))
+                        continue;
+                const int is_colleague = case_is_of_colleague(tx, &cases[i], response);
+                if (is_colleague < 0)
+                        return is_colleague;
+                if (is_colleague)
                         continue;
                 r = subject_load(tx, cases[i].number, true, &s);
                 if (r < 0)

@@ -33,7 +33,7 @@ static int case_spare(Txn *tx, Subject *s)
         int64_t reached_in;
         if (s->c.state != CASE_OPEN || has_appointment(&s->c, tx->now))
                 return 0;
-        int r = cooldown_find_contact(tx, s->c.customer, s->c.severity, &reached_in);
+        int r = cooldown_find_contact(tx, s->c.customer, s->response, s->c.severity, &reached_in);
         return r < 0 || reached_in == 0 ? r : cooldown_close(tx, s, reached_in);
 }
 
@@ -65,7 +65,7 @@ static int case_resume(Txn *tx, Subject *s, WallTime since)
         int r = store_response_of_case(tx->store, s->c.number, tx->arena, &answer);
         if (r < 0 || answer.is_withdrawn)
                 return r == -ENOENT ? 0 : r;
-        r = cooldown_find_contact(tx, s->c.customer, s->c.severity, &reached_in);
+        r = cooldown_find_contact(tx, s->c.customer, s->response, s->c.severity, &reached_in);
         if (r < 0 || reached_in != 0)
                 return r;
         return case_reopen(tx, s, TEXT(AUTHOR_COOLDOWN), wall_later(s->c.submitted_at, wall_earlier(spared->submitted_at, tx->now)));

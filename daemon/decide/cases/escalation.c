@@ -4,6 +4,7 @@
 #include "cases/conversation.h"
 #include "cases/events.h"
 #include "cases/owners.h"
+#include "cases/transfer.h"
 #include "store/cases.h"
 #include "store/outbox.h"
 
@@ -71,39 +72,42 @@ static int reassigning_step_find(Txn *tx, const Subject *s, Step *ret)
         return 0;
 }
 
+/* Returns the step's recipient, or the group that the step names if the recipient is one of its members. */
+static Party step_new_owner(const Txn *tx, const Policy *policy, const Step *step)
+{
+        const Roster *roster = &tx->config->roster;
+        const Text named = policy->ladder[step->rung].tell[0].name;
+        const bool is_member = group_has(roster_group(roster, named), step->recipient);
+        return roster_party(roster, is_member ? named : step->recipient, tx->now);
+}
+
+static bool can_take_over(Txn *tx, const Subject *s, Party next)
+{
+        const Staff staff = txn_staff(tx);
+        if (text_equal(party_id(next), s->c.owner))
+                return false;
+        const WallTime deadline = case_call_by(&s->c);
+        if (party_works_before(s->scene.owner, tx->now, deadline) && !party_works_before(next, tx->now, deadline))
+                return false;
+        return staff_is_free(&staff, next) && !owner_is_gone(tx, party_id(next));
+}
+
 /* Not done if nobody else can take the case; the step then sends its message. */
 static int policy_reassign(Txn *tx, Subject *s, bool *ret_is_done)
 {
-        CaseEvent event = { .kind = EVENT_ASSIGN, .engine = CASE_ENGINE, .at = tx->now, .by = TEXT(AUTHOR_POLICY) };
-        CaseOutcome outcome;
         Step step;
         int r = reassigning_step_find(tx, s, &step);
         if (r <= 0)
                 return r;
-        const Staff staff = txn_staff(tx);
-        const Text named = s->policy->ladder[step.rung].tell[0].name;
-        Party next = roster_party(staff.roster,
-                                  group_has(roster_group(staff.roster, named), step.recipient) ? named : step.recipient,
-                                  tx->now);
-        event.choice = arena_textf(tx->arena, "reassigned by escalation step %d", step.rung + 1);
-        r = owner_choose_member(tx, s, &next, &event);
-        if (r < 0 || text_equal(event.owner, s->c.owner) || !staff_is_free(&staff, next) ||
-            owner_is_gone(tx, event.owner))
-                return r;
 
-        Case rest = s->c;
-        rest.steps = (StepList){ arena_array(tx->arena, Step, s->c.steps.count), 0 };
-        for (size_t i = 0; i < s->c.steps.count; i++)
-                if (s->c.steps.items[i].rung != step.rung)
-                        rest.steps.items[rest.steps.count++] = s->c.steps.items[i];
-        former_owner_notify(tx, s, &event);
-        s->note = party_name(next);
-        subject_scene(tx, s, next);
-        event_steps(&event, ladder_retarget(&s->scene, &rest, true, tx->arena));
-        if (!s->policy->ladder[step.rung].any_time)
-                ladder_delay_alert(&s->scene, event.steps, tx->now);
+        CaseEvent event = transfer_event(tx, TEXT(AUTHOR_POLICY));
+        CaseTransfer transfer = { TRANSFER_STEP, step_new_owner(tx, s->policy, &step), .step = step.rung };
+        event.choice = arena_textf(tx->arena, "reassigned by escalation step %d", step.rung + 1);
+        r = transfer_choose(tx, s, &transfer, &event);
+        if (r < 0 || !can_take_over(tx, s, transfer.to))
+                return r;
         *ret_is_done = true;
-        return case_apply(tx, s, &event, &outcome);
+        return transfer_apply(tx, s, &transfer, &event);
 }
 
 int case_on_timer(Txn *tx, int64_t case_number)

@@ -1,7 +1,6 @@
 /* open_assign.c - the step "assign": who gets the case?
  *
- * The routes have named a person or a group. owner_refine() lists the rules that may replace that choice; each of them
- * is in owner/assignment.c, and records its reason in the event. */
+ * The routes have named a person or a group. transfer_choose() lists the rules that may replace that choice. */
 #include "cases/complaint_join.h"
 #include "cases/events.h"
 #include "cases/owners.h"
@@ -57,26 +56,10 @@ static bool may_inform_customer(const Txn *tx, const CaseOpening *o)
         return customer_may_be_informed(tx, request->response);
 }
 
-/* Applies the rules that move a case from the routed owner to the person who should make the call. */
-static int owner_refine(Txn *tx, CaseOpening *o)
+static TransferReason transfer_reason(const CaseOpening *o)
 {
-        const Text named = o->request->named_owner;
-        Subject *s = &o->subject;
-        CaseEvent *event = &o->event;
-
-        /* 1. A substitute takes the place of an absent owner, and a member that of a group. */
-        const int r = owner_choose_member(tx, s, &o->owner, event);
-        if (r < 0)
-                return r;
-
-        /* 2. A delegate covers a day off, except for an owner whom staff have named. */
-        if (!text_equal(event->owner, named))
-                o->owner = owner_cover_day_off(tx, s, o->owner, event);
-
-        /* 3. A new case goes to somebody else, or waits, if the owner has used up the week's budget. */
-        if (o->rules->has_budget && opening_is_new_case(o) && !named.data)
-                return owner_apply_budget(tx, s, &o->owner, event, &o->is_over_budget);
-        return 0;
+        const bool has_budget = o->rules->has_budget && opening_is_new_case(o) && !o->request->named_owner.data;
+        return has_budget ? TRANSFER_NEW_CASE : TRANSFER_RESPONSE;
 }
 
 int opening_assign(Txn *tx, CaseOpening *o)
@@ -85,14 +68,14 @@ int opening_assign(Txn *tx, CaseOpening *o)
         Subject *s = &o->subject;
         CaseEvent *event = &o->event;
 
-        o->owner = initial_owner(tx, o);
-        event_owner(event, o->owner);
+        o->transfer = (CaseTransfer){ transfer_reason(o), initial_owner(tx, o), .named = request->named_owner };
+        event_owner(event, o->transfer.to);
         if (opening_is_new_case(o) && request->named_owner.data && text_equal(request->named_owner, event->owner))
                 event->choice = arena_join(tx->arena, event->by, TEXT(" named "), event->owner);
 
         /* The policy is settled here, because the choice of a person depends on its deadline. */
         if (may_tighten_policy(o)) {
-                subject_scene(tx, s, o->owner);
+                subject_scene(tx, s, o->transfer.to);
                 policy_tighten(s, request->rule, event);
         }
 
@@ -102,7 +85,8 @@ int opening_assign(Txn *tx, CaseOpening *o)
 
         /* The cooldown: a recent contact in another case of this customer replaces the call. */
         if (o->rules->has_cooldown) {
-                const int r = cooldown_find_contact(tx, event->customer, event->severity, &event->reached_in);
+                const int r =
+                        cooldown_find_contact(tx, event->customer, s->response, event->severity, &event->reached_in);
                 if (r < 0)
                         return r;
                 if (event->reached_in != 0)
@@ -110,5 +94,5 @@ int opening_assign(Txn *tx, CaseOpening *o)
         }
 
         event->informs_customer = may_inform_customer(tx, o);
-        return owner_refine(tx, o);
+        return transfer_choose(tx, s, &o->transfer, event);
 }

@@ -5,6 +5,8 @@
 #include "cases/complaint_join.h"
 #include "opening.h"
 #include "store/cases.h"
+#include "txn/colleagues.h"
+#include "values/customer_id.h"
 
 /* Returns NULL if the case's policy is no longer known. */
 static const Policy *case_policy_find(Txn *tx, const Case *c)
@@ -41,29 +43,52 @@ static int same_source_case_find(Txn *tx, Text source, Text customer, Case *ret)
  * round. */
 static int other_source_case_find(Txn *tx, const CaseRequest *request, Case *ret)
 {
-        Case c;
         int r = 0;
         if (request->matched)
-                c = *request->matched;
+                *ret = *request->matched;
         else if (request->complaint)
-                r = complaint_find_case(tx, response_text(request->response, FIELD_CUSTOMER), &c);
+                r = complaint_find_case(tx, response_text(request->response, FIELD_CUSTOMER), ret);
         else
-                r = response_find_complaint_case(tx, request->response, &c);
+                r = response_find_complaint_case(tx, request->response, ret);
         if (r < 0)
                 return r == -ENOENT ? 0 : r;
-
-        if (case_policy_forbids_joining(tx, &c))
-                return 0;
-        *ret = c;
         return 1;
 }
 
-static int last_case_find(Txn *tx, const CaseOpening *o, Text customer, Case *ret)
+/* Colleagues may share a customer ID, and each of them expects a call. */
+static int colleagues_exclude(Txn *tx, CaseOpening *o, Text source, Case *c)
 {
         const CaseRequest *request = o->request;
-        const int has_own = same_source_case_find(tx, request->response->source->name, customer, ret);
+        Response *response = request->response;
+        o->subject.is_only_case = false;
+
+        /* A repeat ends in the next step. This query is prefetched, unlike those that compare people. */
+        if (!request->waited && !request->complaint) {
+                const int r = store_response_find(tx->store, response->source->name, response->id, tx->arena,
+                                                  &(ResponseRow){ 0 });
+                if (r != -ENOENT)
+                        return r < 0 ? r : 1;
+        }
+        /* A response joins a complaint's case only while that is not closed. */
+        const CaseScope scope = { source, .is_unclosed_only = !request->complaint && source_is_manual(source) };
+        const int r = case_narrow_to_person(tx, scope, response, c);
+
+        /* Staff who enter a complaint under an ID mean that customer's case, whoever has rung about it. */
+        return r == 0 && request->complaint ? 1 : r;
+}
+
+static int last_case_find(Txn *tx, CaseOpening *o, Text customer, Case *ret)
+{
+        const CaseRequest *request = o->request;
+        const Text source = request->response->source->name;
+        Case c;
+        int has_own = same_source_case_find(tx, source, customer, &c);
+        if (has_own > 0)
+                has_own = colleagues_exclude(tx, o, source, &c);
         if (has_own < 0)
                 return has_own;
+        if (has_own)
+                *ret = c;
 
         /* A shadow route must not affect the live cases of another source. */
         if (o->routed.is_shadow)
@@ -72,8 +97,16 @@ static int last_case_find(Txn *tx, const CaseOpening *o, Text customer, Case *re
         if (has_own && ret->state != CASE_CLOSED && !request->matched)
                 return 1;
 
-        const int has_other = other_source_case_find(tx, request, ret);
-        return has_other != 0 ? has_other : has_own;
+        int has_other = other_source_case_find(tx, request, &c);
+        const bool is_found_by_id = has_other > 0 && !request->matched && customer_equal(c.customer, customer);
+        if (is_found_by_id)
+                has_other = colleagues_exclude(tx, o, request->complaint ? TEXT_NONE : TEXT(MANUAL_SOURCE), &c);
+        if (has_other < 0)
+                return has_other;
+        if (has_other == 0 || case_policy_forbids_joining(tx, &c))
+                return has_own;
+        *ret = c;
+        return 1;
 }
 
 static bool reopening_period_is_over(const Txn *tx, const Case *c, const Policy *policy)
@@ -117,6 +150,7 @@ int opening_match(Txn *tx, CaseOpening *o)
         if (!customer.data || !o->rules->joins || !request->rule->policy->joins)
                 return 0;
 
+        o->subject.is_only_case = true; /* until a case of the ID is found */
         const int r = last_case_find(tx, o, customer, &o->last);
         if (r <= 0)
                 return r;

@@ -4,13 +4,12 @@
  * holds notifications that leave the escalation as it is. The ladder_*() functions compute both from the policy (its
  * option `ladder` lists the steps) and from the subject's scene: the owner, the roster and the time. */
 #include "cases/events.h"
-#include "cases/owners.h"
 #include "opening.h"
 #include "text/phrase.h"
 
 /* ---- the escalation ---------------------------------------------------------------------------------------------- */
 
-static void escalation_start(Txn *tx, CaseOpening *o)
+static int escalation_start(Txn *tx, CaseOpening *o)
 {
         LadderScene *scene = &o->subject.scene;
         CaseEvent *event = &o->event;
@@ -20,7 +19,7 @@ static void escalation_start(Txn *tx, CaseOpening *o)
         event->has_steps = true;
         if (o->mode == MODE_LIVE)
                 event->steps = ladder_plan(scene, tx->arena);
-        former_owner_notify(tx, &o->subject, event);
+        return transfer_plan(tx, &o->subject, &o->transfer, event);
 }
 
 /* Returns the notifications that tell the owner of a further response, which happens at most once an hour. */
@@ -55,13 +54,6 @@ static int escalation_continue(Txn *tx, CaseOpening *o)
 }
 
 /* ---- adjustments ------------------------------------------------------------------------------------------------- */
-
-static void alert_delay_to_next_day(const Txn *tx, CaseOpening *o)
-{
-        const Zone *zone = party_zone(o->owner);
-        const WallTime tomorrow = zone_day_begins(zone, zone_day(zone, tx->now) + 1);
-        ladder_delay_alert(&o->subject.scene, o->event.steps, tomorrow);
-}
 
 /* Moves the alert's due time later by the time that a partial response has waited, so that the alert does not count
  * as late. */
@@ -106,23 +98,17 @@ int opening_plan(Txn *tx, CaseOpening *o)
         const CaseRequest *request = o->request;
         Subject *s = &o->subject;
         CaseEvent *event = &o->event;
-        int r;
 
-        subject_scene(tx, s, o->owner);
+        subject_scene(tx, s, o->transfer.to);
         s->scene.inform = o->routed.inform;
         s->scene.inform_count = o->routed.inform_count;
         event->window_ends_at = ladder_deadline(&s->scene, event->submitted_at);
 
-        if (case_starts_ladder(&s->c, EVENT_FLAGGED, o->mode, event->submitted_at)) {
-                escalation_start(tx, o);
-        } else {
-                r = escalation_continue(tx, o);
-                if (r < 0)
-                        return r;
-        }
+        const bool starts = case_starts_ladder(&s->c, EVENT_FLAGGED, o->mode, event->submitted_at);
+        const int r = starts ? escalation_start(tx, o) : escalation_continue(tx, o);
+        if (r < 0)
+                return r;
 
-        if (o->is_over_budget)
-                alert_delay_to_next_day(tx, o);
         if (request->waited)
                 alert_due_time_add_page_wait(tx, o);
         if (event->reached_in != 0)

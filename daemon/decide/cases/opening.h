@@ -3,7 +3,7 @@
 #pragma once
 
 #include "cases/open.h"
-#include "txn/subject.h"
+#include "cases/transfer.h"
 
 /* Which features apply to the requests of one origin. */
 typedef struct OriginRules {
@@ -41,8 +41,7 @@ typedef struct CaseOpening {
         CaseEvent event;
 
         /* assign */
-        Party owner;
-        bool is_over_budget; /* Nobody has room for the case, so its alert waits until the next day. */
+        CaseTransfer transfer;
 } CaseOpening;
 
 /* Returns whether the request creates a case, rather than joining one. */

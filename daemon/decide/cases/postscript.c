@@ -60,8 +60,9 @@ int case_reopen(Txn *tx, Subject *s, Text by, WallTime submitted)
                 .mode = s->c.mode == MODE_TOO_OLD ? MODE_LIVE : s->c.mode,
                 .holds = txn_clock_in_doubt(tx),
         };
-        subject_scene(tx, s, owner_cover(tx, owner, &event));
-        event_start_escalation(tx, s, event.mode, submitted, &event);
+        const int r = event_restart_escalation(tx, s, owner, submitted, &event);
+        if (r < 0)
+                return r;
         return case_apply(tx, s, &event, &outcome);
 }
 

@@ -7,6 +7,7 @@
 #include "cases/erasure.h"
 #include "cluster/cluster.h"
 #include "store/due.h"
+#include "store/events.h"
 #include "store/grouping.h"
 #include "store/outbox.h"
 #include "store/responses.h"
@@ -27,8 +28,9 @@ static void response_prefetch(Txn *tx, const KeptResponse *kept)
         (void)!response_is_erased(tx, r);
         Case c = { .customer = response_text(r, FIELD_CUSTOMER), .account = response_account(r, tx->arena) };
         (void)!store_group_choose(tx->store, &c, &(int64_t){ 0 });
-        linked_cases_prefetch(tx, &c);
-        (void)!cooldown_find_contact(tx, c.customer, kept->rule->severity, &c.number);
+        if (tx->config->links_cases)
+                linked_cases_prefetch(tx, &c);
+        (void)!cooldown_find_contact(tx, c.customer, NULL, kept->rule->severity, &c.number);
         if (c.customer.data)
                 (void)!store_case_of_customer(tx->store, TEXT(MANUAL_SOURCE), c.customer, tx->arena, &(Case){ 0 });
         (void)!store_case_of_customer(tx->store, r->source->name, c.customer, tx->arena, &c);
@@ -111,6 +113,8 @@ static void case_dependents_prefetch(Txn *tx, int64_t case_number, bool is_due, 
                 store_ask_ahead(tx->store, true);
                 if (will_notify)
                         linked_cases_prefetch(tx, &c);
+                if (is_due && will_notify) /* for latest_note_describe() */
+                        (void)!store_case_has_event(tx->store, c.number, EVENT_NOTE);
                 if (is_due && !wall_is_set(c.told_at))
                         (void)!store_alert_state(tx->store, c.number, c.epoch, &alert, &c.told_at);
                 store_ask_ahead(tx->store, false);
@@ -152,7 +156,8 @@ void prefetch_deliveries(Txn *tx, const int64_t *rows, size_t count, bool are_se
                 case_prefetch(tx, row.case_number, are_sent);
                 store_ask_ahead(tx->store, false);
         }
-        for (size_t i = 0; i < count && are_sent && tx->config->links_cases; i++)
+        const bool needs_links = are_sent && (tx->config->links_cases || tx->config->links_colleagues);
+        for (size_t i = 0; i < count && needs_links; i++)
                 if (store_delivery_load(tx->store, rows[i], tx->arena, &row) >= 0)
                         case_dependents_prefetch(tx, row.case_number, false, true);
 }

@@ -4,6 +4,7 @@
 
 #include "cases/actions.h"
 #include "cases/age.h"
+#include "cases/edit.h"
 #include "cases/erasure.h"
 #include "cases/events.h"
 #include "cases/open.h"
@@ -21,7 +22,7 @@ static int response_is_excluded_from_review(Txn *tx, const KeptResponse *kept)
 {
         Response *r = kept->response;
         bool is_too_old;
-        int error = age_check(tx, kept, r->submitted, &is_too_old);
+        int error = age_check(tx, r->source, r->submitted, kept->arrived_at, &is_too_old);
         if (error < 0)
                 return error;
         is_too_old &= wall_since(tx->now, r->submitted).us > span_times(SPAN_DAY, REVIEW_RECENT_DAYS).us;
@@ -51,15 +52,34 @@ static int entry_add_and_request_review(Txn *tx, const KeptResponse *kept)
         return outbox_enqueue(tx, &s, NULL, &request);
 }
 
-static int entry_merge_later_response(Txn *tx, const ReviewRow *row, Response *later)
+static int entry_merge_later_response(Txn *tx, ReviewRow *row, const KeptResponse *kept)
 {
-        Response all;
-        response_restore(tx, &row->response, tx->arena, &all);
-        if (source_grows_for(later->source).us == 0 ||
-            (response_has(later, FIELD_CUSTOMER) && !response_is_known_as(later, row->customer)) ||
-            response_merge(&all, later, UINT64_C(1) << FIELD_CUSTOMER) == 0)
+        Response *later = kept->response;
+        if (source_editable_for(later->source).us == 0)
                 return 0;
-        return store_review_update(tx->store, row->response.row, response_to_row(tx, &all).fields);
+        if (response_has(later, FIELD_CUSTOMER) && !response_is_known_as(later, row->customer))
+                return 0;
+
+        Subject s = { .memory = kept->memory, .response = arena_new_of(kept->memory, Response) };
+        ResponseRow *listed = &row->response;
+        response_restore(tx, listed, kept->memory, s.response);
+        const bool is_resent = edit_is_earlier_version(listed, later);
+        listed->versions =
+                edit_versions_add(edit_versions_add(listed->versions, s.response, tx->arena), later, tx->arena);
+        const uint64_t changed = response_merge(s.response, later, 0);
+        if (changed == 0)
+                return 0;
+
+        /* A later page may replace a guest ID with the customer's own, by which export and forget look for the entry. */
+        row->customer = response_text(s.response, FIELD_CUSTOMER);
+        listed->fields = response_to_row(tx, s.response).fields;
+        const int r = store_review_update(tx->store, row);
+        if (r < 0)
+                return r;
+
+        /* Once the response has a case, its owner hears of the edit. */
+        const bool has_new_words = (changed >> FIELD_COMMENT & 1) && !is_resent && kept->review == REVIEW_NEEDED;
+        return has_new_words && listed->case_number == 0 ? review_request_again(tx, &s, listed->row) : 0;
 }
 
 int review_record(Txn *tx, const KeptResponse *kept)
@@ -70,7 +90,7 @@ int review_record(Txn *tx, const KeptResponse *kept)
                 return store_review_remove(tx->store, r->source->name, r->id);
         const int error = store_review_find(tx->store, r->source->name, r->id, tx->arena, &row);
         if (error >= 0)
-                return entry_merge_later_response(tx, &row, r);
+                return entry_merge_later_response(tx, &row, kept);
         if (error != -ENOENT)
                 return error;
         return kept->review == REVIEW_NEEDED ? entry_add_and_request_review(tx, kept) : 0;

@@ -3,6 +3,7 @@
 #include <errno.h>
 
 #include "case/reschedule.h"
+#include "cases/age.h"
 #include "cases/events.h"
 #include "cases/owners.h"
 #include "store/due.h"
@@ -66,12 +67,15 @@ int cases_due_too_late_find(Txn *tx, int64_t **ret_numbers)
         return count < 0 ? count : kept;
 }
 
-static bool is_too_old_by_wrong_clock(const Txn *tx, const Case *c)
+/* Returns 1 if the case is too old only by a clock that has been set back since. */
+static int is_too_old_by_wrong_clock(Txn *tx, const Case *c)
 {
         const Source *source = config_source(tx->config, c->source);
-        if (c->state != CASE_OPEN || c->mode != MODE_TOO_OLD || !source)
-                return false;
-        return wall_before(tx->now, c->opened_at) && wall_since(tx->now, c->submitted_at).us <= source->max_age.us;
+        if (c->state != CASE_OPEN || c->mode != MODE_TOO_OLD || !source || !wall_before(tx->now, c->opened_at))
+                return 0;
+        bool is_too_old;
+        const int r = age_check(tx, source, c->submitted_at, tx->now, &is_too_old);
+        return r < 0 ? r : !is_too_old;
 }
 
 static int subject_reschedule(Txn *tx, Subject *s, bool is_stranded)
@@ -79,17 +83,20 @@ static int subject_reschedule(Txn *tx, Subject *s, bool is_stranded)
         CaseEvent event;
         CaseOutcome outcome;
         const bool has_changed = reschedule_event_build(&s->scene, &s->c, tx->arena, &event);
-        const bool wakes = is_too_old_by_wrong_clock(tx, &s->c);
+        const int wakes = is_too_old_by_wrong_clock(tx, &s->c);
+        if (wakes < 0)
+                return wakes;
         if (!has_changed && !wakes && !is_stranded)
                 return 0;
-        const int r = wakes ? subject_answer(tx, s) : case_alert_state(tx, &s->c, &event.alert, &event.told_at);
+        int r = wakes ? subject_answer(tx, s) : case_alert_state(tx, &s->c, &event.alert, &event.told_at);
         if (r < 0)
                 return r;
         if (wakes) {
                 event.mode = MODE_LIVE;
                 event.holds = s->scene.holds;
-                subject_scene(tx, s, owner_cover(tx, s->scene.owner, &event));
-                event_start_escalation(tx, s, MODE_LIVE, wall_earlier(s->c.submitted_at, tx->now), &event);
+                r = event_restart_escalation(tx, s, s->scene.owner, wall_earlier(s->c.submitted_at, tx->now), &event);
+                if (r < 0)
+                        return r;
         }
         return case_apply(tx, s, &event, &outcome);
 }

@@ -69,15 +69,16 @@ static int survey_follow_up(Txn *tx, const KeptResponse *kept, const CaseResult 
         return 0;
 }
 
-int survey_process(Txn *tx, const KeptResponse *kept, CaseResult *ret)
+int survey_process(Txn *tx, const KeptResponse *input, CaseResult *ret)
 {
-        update_announce(tx, kept);
+        update_announce(tx, input);
 
         CLEANUP(version_clear) ResponseVersion version = { 0 };
-        int r = version_decide(tx, kept, &version);
+        int r = version_decide(tx, input, &version);
         if (r < 0)
                 return r;
 
+        const KeptResponse *kept = &version.kept;
         switch (version.kind) {
         case VERSION_NEW:
                 r = survey_open(tx, kept, &version, ret);

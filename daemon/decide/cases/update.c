@@ -1,6 +1,6 @@
 /* update.c - the same answer comes several times: page by page, with its comment later, corrected.
  *
- *     first unhappy record --> waits --complete, or settled--> in a case --`updates` is over--> only repeats
+ *     first unhappy record --> waits --complete, or settled--> in a case --edits are over--> only repeats
  *                              |   ^                           |   ^
  *                              `---' nobody knows of it        `---' the case follows
  *
@@ -10,14 +10,17 @@
 
 #include "cases/actions.h"
 #include "cases/age.h"
+#include "cases/edit.h"
 #include "cases/events.h"
 #include "cases/open.h"
 #include "cases/owners.h"
+#include "cases/reused_id.h"
 #include "cases/update.h"
 #include "classify/classify.h"
 #include "classify/growing.h"
 #include "cluster/cluster.h"
 #include "outbox/sync.h"
+#include "rules/response_age.h"
 #include "store/audit.h"
 #include "store/id.h"
 #include "store/responses.h"
@@ -62,7 +65,7 @@ static int row_replace(Txn *tx, ResponseRow *row, Place had)
 {
         const Source *source = config_source(tx->config, row->source);
         if (source)
-                growing_note(tx, source, row->id, tx->now, source_grows_for(source));
+                growing_note(tx, source, reused_id_given(row->id), tx->now, source_editable_for(source));
         int r = store_response_remove(tx->store, row->row);
         row->row = 0;
         if (r >= 0)
@@ -110,9 +113,9 @@ static int row_settle(Txn *tx, ResponseRow *row, Arena *memory)
         if (error < 0 || !request.rule)
                 return error;
         request.rules_trail = rules_trail_json(&tx->config->rules, &verdict, r, tx->arena, tx->arena);
-        request.is_too_old = wall_before(wall_add(r->submitted, r->source->max_age), row->recorded_at) &&
+        request.is_too_old = response_is_too_old_to_replay(r->source, r->submitted, row->recorded_at) &&
                              !text_is(row->trail, TRAIL_READ_LATE);
-        growing_note(tx, r->source, r->id, row->recorded_at, source_grows_for(r->source));
+        growing_note(tx, r->source, reused_id_given(r->id), row->recorded_at, source_editable_for(r->source));
         row->row = 0;
         row->settles_at = WALL_NONE;
         row->is_withdrawn = false;
@@ -150,14 +153,33 @@ typedef struct Growth {
         bool declines;    /* they have just said that they want none */
         WallTime edited_at;
         bool is_too_old; /* the edit */
+        bool is_resent;  /* as in ResponseVersion */
+        const Source *source;
 } Growth;
 
-/* Down only while it is the one answer of a customer who waits. */
-static Severity severity_after(const Case *c, const Rule *rule)
+/* Unless `updates` is written, the source may just be repeating its records, so no edit makes a case less urgent. */
+static bool may_relieve_case(const Growth *g)
 {
-        if (!rule)
+        return g->source->updates.us > 0;
+}
+
+/* Down only while it is the one answer of a customer who waits. */
+static Severity severity_after(const Case *c, const Growth *g)
+{
+        if (!g->rule)
                 return c->severity;
-        return c->state == CASE_OPEN && c->responses == 1 ? rule->severity : MAX_OF(rule->severity, c->severity);
+        const bool may_fall = may_relieve_case(g) && c->state == CASE_OPEN && c->responses == 1;
+        return may_fall ? g->rule->severity : MAX_OF(g->rule->severity, c->severity);
+}
+
+/* Returns whether the edit can matter to the case's owner. */
+static bool is_news(const Case *c, const Growth *g)
+{
+        /* The case may have been closed only because of the version in between. */
+        if (g->is_resent)
+                return g->rule && g->has_turned && c->state == CASE_CLOSED && !wall_is_set(c->contacted_at);
+        const uint64_t told = g->source->updates.us > 0 ? FIELDS_TOLD : edit_said_fields(g->source);
+        return (g->fields & told) || g->has_turned || severity_after(c, g) != c->severity;
 }
 
 /* The customer has just changed what they say, so the response is no longer too old. */
@@ -174,9 +196,8 @@ static int escalation_follow(Txn *tx, Subject *s, const Growth *g, CaseEvent *ev
                 policy_tighten(s, g->rule, event);
         if (wakes) {
                 event->mode = MODE_LIVE;
-                subject_scene(tx, s, owner_cover(tx, s->scene.owner, event));
-                event_start_escalation(tx, s, MODE_LIVE, g->edited_at, event);
-                return 1;
+                const int r = event_restart_escalation(tx, s, s->scene.owner, g->edited_at, event);
+                return r < 0 ? r : 1;
         }
         if (!event->changes_policy || s->c.state != CASE_OPEN)
                 return 0;
@@ -209,9 +230,9 @@ static int case_follow(Txn *tx, Subject *s, const Growth *g)
                 .source = g->row.source,
                 .submitted_at = g->row.submitted_at,
                 .rule = g->rule ? g->rule->name : TEXT_NONE,
-                .severity = severity_after(&s->c, g->rule),
+                .severity = is_news(&s->c, g) ? severity_after(&s->c, g) : s->c.severity,
         };
-        if (!(g->fields & FIELDS_TOLD) && !g->has_turned && event.severity == s->c.severity) {
+        if (!is_news(&s->c, g)) {
                 if (g->fields & (BIT(FIELD_ACCOUNT) | BIT(tx->config->reports.value))) /* for the reports; nobody is notified */
                         return case_apply(tx, s, &event, &outcome);
                 const int queued = tx->config->sync_channel_count > 0 ? sync_resend(tx, &s->c, NULL) : 0;
@@ -223,7 +244,8 @@ static int case_follow(Txn *tx, Subject *s, const Growth *g)
         bool is_open = s->c.state == CASE_OPEN, is_worse = event.severity > s->c.severity;
         bool another_stands = s->response && !text_equal(s->response->id, g->row.id);
         const FollowUp *appointment = follow_up_appointment(s->c.follow_ups, tx->now);
-        bool ends = is_open && !g->rule && (g->declines || (g->has_turned && !another_stands && !appointment));
+        const bool withdraws = may_relieve_case(g) && g->has_turned && !another_stands && !appointment;
+        bool ends = is_open && !g->rule && (g->declines || withdraws);
         bool goes_on = !is_open && g->rule && (is_worse || (g->has_turned && !wall_is_set(s->c.contacted_at)));
         bool is_told = !ends && !goes_on && (g->has_turned || !another_stands);
         if (appointment && is_told && g->has_turned) {
@@ -235,7 +257,7 @@ static int case_follow(Txn *tx, Subject *s, const Growth *g)
                             TEXT_NONE, TEXT_NONE);
         if (g->declines)
                 subject_say(s, PHRASE("The customer no longer wants a call."), TEXT_NONE, TEXT_NONE);
-        int r = goes_on ? cooldown_find_contact(tx, s->c.customer, g->rule->severity, &event.reached_in) : 0;
+        int r = goes_on ? cooldown_find_contact(tx, s->c.customer, s->response, g->rule->severity, &event.reached_in) : 0;
         bool is_spared = event.reached_in != 0;
         if (r >= 0 && s->c.mode == MODE_LIVE && (is_told || is_spared))
                 r = case_postscript(tx, s, is_spared ? MESSAGE_NO_SECOND_CALL : MESSAGE_CHANGED, is_worse,
@@ -262,7 +284,7 @@ static int row_change(Txn *tx, Growth *g, Response *all, const KeptResponse *kep
         g->has_turned = row->is_withdrawn != !g->rule;
         g->declines = !g->rule && (g->fields & BIT(FIELD_CONTACT_ME)) && wish->type == VALUE_FLAG && !wish->flag;
         g->edited_at = response_edit_time(wall_later(row->submitted_at, row->changed_at), later->submitted,
-                                          wall_earlier(later->place.record_time, tx->now), all->source->updates);
+                                          wall_earlier(later->place.record_time, tx->now), all->source->edit_period);
         row->is_withdrawn = !g->rule;
         row->fields = response_to_row(tx, all).fields;
         row->place = later->place;
@@ -272,7 +294,7 @@ static int row_change(Txn *tx, Growth *g, Response *all, const KeptResponse *kep
                 row->changed_at = later->submitted;
         if (row->case_number == 0)
                 wait_on(tx, all->source, row);
-        int r = age_check(tx, kept, g->edited_at, &g->is_too_old);
+        int r = age_check(tx, later->source, g->edited_at, kept->arrived_at, &g->is_too_old);
         if (r >= 0)
                 r = row_replace(tx, row, had);
         if (r >= 0)
@@ -294,7 +316,11 @@ static int row_change(Txn *tx, Growth *g, Response *all, const KeptResponse *kep
 
 int update_apply(Txn *tx, const KeptResponse *kept, const ResponseVersion *version)
 {
-        Growth g = { .row = version->stored, .fields = version->changed_fields };
+        Growth g = { .row = version->stored,
+                     .fields = version->changed_fields,
+                     .is_resent = version->is_resent,
+                     .source = kept->response->source };
+        g.row.versions = version->versions;
         return row_change(tx, &g, version->merged, kept);
 }
 
@@ -302,7 +328,7 @@ int update_wait(Txn *tx, const KeptResponse *kept, const ResponseVersion *versio
 {
         const Source *source = kept->response->source;
         ResponseRow row = response_to_row(tx, kept->response);
-        if (!version->is_too_old && wall_since(tx->now, row.submitted_at).us > source->max_age.us)
+        if (!version->is_too_old && response_is_too_old_to_replay(source, row.submitted_at, tx->now))
                 row.trail = TEXT(TRAIL_READ_LATE);
         wait_on(tx, source, &row);
         int r = store_response_add(tx->store, &row);
@@ -316,7 +342,7 @@ void update_announce(const Txn *tx, const KeptResponse *kept)
 {
         Response *r = kept->response;
         if (tx->writer->cluster && (kept->rule || kept->review == REVIEW_NEEDED)) /* as the stage "keep" has done here */
-                growing_note(tx, r->source, r->id, tx->now, source_grows_for(r->source));
+                growing_note(tx, r->source, r->id, tx->now, source_editable_for(r->source));
         if (tx->writer->cluster && kept->rule)
                 growing_note(tx, r->source, response_text(r, FIELD_CUSTOMER), tx->now, tx->config->reports.second_score);
 }

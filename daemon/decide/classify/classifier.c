@@ -47,3 +47,14 @@ RecordClass classifier_process(Classifier *classifier, const SurveyRecord *recor
         *ret_fault = c.fault;
         return c.kind;
 }
+
+RecordClass classifier_replay(Classifier *classifier, const SurveyRecord *record, bool was_read, KeptResponse *ret_kept)
+{
+        Classification c;
+        arena_reset(classifier->scratch);
+        classify_record(record, classifier->scratch, &c);
+        observe_replayed_record(classifier->observer, &c, was_read);
+        if (!keep_response(&classifier->keep, &c, (TallyList){ 0 }, ret_kept))
+                ret_kept->memory = NULL;
+        return c.kind;
+}

@@ -29,11 +29,31 @@ static RecordClass verdict_class(VerdictKind kind)
         return kind == VERDICT_UNJUDGEABLE ? RECORD_UNCLASSIFIED : RECORD_SATISFIED;
 }
 
+/* An unclassified response that nobody will review becomes a dead letter if a part of it could not be parsed. */
+static void broken_json_reject(Classification *c)
+{
+        const uint64_t broken = response_fields_in_broken_json(&c->response);
+        if (broken == 0)
+                return;
+        c->kind = RECORD_UNREADABLE;
+        c->fault = embedded_json_fault_text(response_value(&c->response, (FieldId)__builtin_ctzll(broken))->fault);
+}
+
+/* With anonymous = "case", a flagged response opens its case without any ID. */
+static bool needs_customer_id(const Classification *c)
+{
+        if (c->kind == RECORD_FLAGGED)
+                return c->record->source->anonymous != ANONYMOUS_CASE;
+        return c->kind == RECORD_UNCLASSIFIED && c->verdict.rule;
+}
+
 void classify_record(const SurveyRecord *record, Arena *scratch, Classification *ret)
 {
         const Config *config = record->config;
         const Source *source = record->source;
         ret->record = record;
+        ret->has_id = false;
+        ret->score_history = (ScoreHistory){ 0 };
 
         if (!record->json.data) {
                 ret->kind = source->ignores_tombstones ? RECORD_IGNORED : RECORD_UNREADABLE;
@@ -51,6 +71,7 @@ void classify_record(const SurveyRecord *record, Arena *scratch, Classification 
 
         /* An ignored record is not an error even without an ID, which test responses and deleted rows often lack. */
         ret->fault = response_read(source, &config->fields, root, record->place, scratch, &ret->response);
+        ret->has_id = !ret->fault;
         if (json_type(root) == JSON_OBJECT && (response_is_ignored(&ret->response) || connect_is_deletion(root))) {
                 ret->kind = RECORD_IGNORED;
                 ret->fault = NULL;
@@ -65,6 +86,10 @@ void classify_record(const SurveyRecord *record, Arena *scratch, Classification 
         if (ret->verdict.kind == VERDICT_UNJUDGEABLE && needs_no_score(ret))
                 ret->verdict.kind = VERDICT_SATISFIED;
         ret->kind = verdict_class(ret->verdict.kind);
+        if (needs_customer_id(ret))
+                guest_identify(&ret->response);
+        if (ret->kind == RECORD_UNCLASSIFIED && !classification_needs_review(ret))
+                broken_json_reject(ret);
 }
 
 /* ---- questions about a classification ---------------------------------------------------------------------------- */
@@ -76,6 +101,8 @@ bool classification_is_promoter(Classification *c)
 
 bool classification_needs_review(Classification *c)
 {
+        if (c->kind == RECORD_FLAGGED)
+                return c->response.is_guest && response_is_anonymous(&c->response);
         return c->kind == RECORD_UNCLASSIFIED && c->verdict.rule && response_text(&c->response, FIELD_CUSTOMER).data;
 }
 
@@ -98,7 +125,7 @@ static bool field_is_displayed(const Config *config, const FieldPlace *place)
 }
 
 /* Returns a bit for each displayed field that would be omitted or misstated: an array or an object in place of a
- * text, or an ambiguous number such as "1,200". */
+ * text, an ambiguous number such as "1,200", or an amount in another currency. */
 static uint64_t unreadable_shown_fields(const Config *config, Response *r)
 {
         uint64_t fields = 0;
@@ -107,7 +134,9 @@ static uint64_t unreadable_shown_fields(const Config *config, Response *r)
                 if (!field_is_displayed(config, place))
                         continue;
                 const Value *value = response_value(r, place->field);
-                if (value_is_unreadable(value) && (value->why == WHY_AMBIGUOUS || value->why == WHY_NOT_A_TEXT))
+                const bool has_content =
+                        value->why == WHY_AMBIGUOUS || value->why == WHY_CURRENCY || value->why == WHY_NOT_A_TEXT;
+                if (value_is_unreadable(value) && has_content)
                         fields |= UINT64_C(1) << place->field;
         }
         return fields;
@@ -124,19 +153,21 @@ uint64_t classification_unreadable_fields(Classification *c)
                 fields |= unreadable_shown_fields(config, r);
                 fields |= route_unreadable_fields(&config->routes, r, verdict_severity(&c->verdict), r->arena);
         }
+        /* Broken JSON may hide who the customer is, and so be the reason why nobody gets the response. */
+        if (c->kind != RECORD_SATISFIED)
+                fields |= response_fields_in_broken_json(r);
         return fields;
 }
 
 /* ---- questions about a response ---------------------------------------------------------------------------------- */
 
-bool response_is_anonymous(Response *r)
-{
-        return r->source->anonymous == ANONYMOUS_COUNT && !response_text(r, FIELD_CUSTOMER).data;
-}
-
 bool response_is_ignored(Response *r)
 {
-        return r->source->ignore && expr_eval(r->source->ignore, r, r->arena) == TRUTH_TRUE;
+        const Expr *ignore = r->source->ignore;
+        if (!ignore || expr_eval(ignore, r, r->arena) != TRUTH_TRUE)
+                return false;
+        /* An unreadable value makes "not exists value" true, but must not exclude the response. */
+        return !r->has_doubt || expr_unreadable_fields(ignore, r, r->arena) == 0;
 }
 
 Truth response_complete_condition_eval(Response *r, Arena *scratch)

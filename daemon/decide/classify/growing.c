@@ -53,7 +53,7 @@ static size_t place_next(uint64_t *hash)
 
 void growing_add(Growing *g, const Source *source, Text id, WallTime stored_at)
 {
-        growing_add_until(g, source, id, wall_add(stored_at, source_grows_for(source)));
+        growing_add_until(g, source, id, wall_add(stored_at, source_editable_for(source)));
 }
 
 void growing_add_until(Growing *g, const Source *source, Text id, WallTime until)

@@ -2,6 +2,7 @@
 
 #include "format/decode.h"
 #include "rules/connect.h"
+#include "rules/response_age.h"
 
 Sifted judge_sift(Classifier *classifier, const Config *config, const Source *source, Place *place, Text value)
 {
@@ -101,6 +102,9 @@ static Text fate_text(const RuleSet *rules, const Source *source, Classification
                 const Text why = rules_explain_near_miss(rules, verdict, r, scratch);
                 return arena_join(scratch, TEXT("counted, no case: "), why.data ? why : TEXT("no call is needed"));
         }
+        if (classification_needs_review(c) && !routed->is_shadow)
+                return arena_join(scratch, TEXT("no case; added to the review list of "), party_id(routed->owner),
+                                  TEXT(": it does not say who the customer is"));
         if (response_is_anonymous(r))
                 return arena_textf(scratch, "counted, no case: it has no customer ID%s",
                                    source->place_of[FIELD_CUSTOMER] ? "" : ", and its source does not map one");
@@ -126,7 +130,7 @@ static const char *verdict_write(Classification *c, Arena *scratch, JsonWriter *
         const Verdict verdict = c->verdict;
         Response *r = &c->response;
         Routed routed;
-        bool is_too_old = now.us > wall_add(r->submitted, source->max_age).us;
+        const bool is_too_old = response_is_too_old(source, (ResponseTimes){ r->submitted, now, now });
         route_resolve(&config->routes, &config->roster, r, verdict_severity(&verdict), now, scratch, &routed);
         json_field_text(w, "verdict", text_from(verdict_kind_text(verdict.kind)));
         Text fate = fate_text(&config->rules, source, c, &routed, is_too_old, scratch);

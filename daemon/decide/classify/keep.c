@@ -1,5 +1,7 @@
 #include "classify/keep.h"
 
+#include "rules/response_age.h"
+
 enum {
         MEMORY_BYTES = 6 * 1024 /* The first block of a kept response's arena. */
 };
@@ -26,19 +28,18 @@ bool keep_is_always_needed(Classification *c)
 static bool edit_filter_check_and_add(Growing *growing, Classification *c)
 {
         const SurveyRecord *record = c->record;
-        if (source_grows_for(record->source).us == 0)
+        if (source_editable_for(record->source).us == 0)
                 return false;
+        /* An audit has no filter. It keeps every satisfied response only where edits can withdraw a case. */
         if (!growing)
-                return true;
+                return source_grows_for(record->source).us > 0;
 
-        if (c->kind == RECORD_FLAGGED || classification_needs_review(c)) {
+        const bool may_have =
+                growing_may_have(growing, record->source, c->response.id, survey_record_time_capped(record));
+        if (c->kind == RECORD_FLAGGED || classification_needs_review(c))
                 growing_add(growing, record->source, c->response.id, record->read_at);
-                return true;
-        }
         /* A polled edit may be older than its record, so the filter may have forgotten the response by now. */
-        if (record->source->poll)
-                return true;
-        return growing_may_have(growing, record->source, c->response.id, survey_record_time_capped(record));
+        return may_have || record->source->poll;
 }
 
 /* Returns whether the customer may have been flagged lately. Remembers the customer if this response is flagged. */
@@ -68,11 +69,13 @@ static ReviewEffect review_effect(Classification *c)
                 return REVIEW_NEEDED;
 
         /* Otherwise, only a later version of a listed response affects the list. */
-        if (!c->record->config->rules.has_review || source_grows_for(c->record->source).us == 0)
+        if (!c->record->config->rules.has_review || source_editable_for(c->record->source).us == 0)
                 return REVIEW_UNAFFECTED;
         if (classification_needs_case(c))
                 return REVIEW_UNAFFECTED; /* The review entry links to the case from now on. */
-        return c->kind == RECORD_SATISFIED ? REVIEW_UNNEEDED : REVIEW_UPDATED;
+        /* By default, a better score ends nothing: the entry would come back when the earlier record is sent again. */
+        const bool may_end = source_grows_for(c->record->source).us > 0;
+        return c->kind == RECORD_SATISFIED && may_end ? REVIEW_UNNEEDED : REVIEW_UPDATED;
 }
 
 /* Copies the response into `memory`, with all its fields read from the JSON. */
@@ -110,6 +113,8 @@ bool keep_response(const KeepOptions *options, Classification *c, TallyList tall
                 .memory = memory,
                 .rule = c->kind == RECORD_FLAGGED ? c->verdict.rule : NULL,
                 .rules_trail = TEXT(""),
+                .score_history = c->score_history,
+                .may_be_edit = may_be_edit,
                 .may_be_second = may_be_second,
         };
         if (!options->omits_trail)
@@ -117,7 +122,7 @@ bool keep_response(const KeepOptions *options, Classification *c, TallyList tall
                                                     c->response.arena, memory);
         ret->response = response_copy(&c->response, memory);
         ret->is_too_old =
-                wall_before(wall_add(ret->response->submitted, c->record->source->max_age), c->record->read_at);
+                response_is_too_old_to_replay(c->record->source, ret->response->submitted, c->record->read_at);
         ret->tallies = tallies_copy(tallies, memory);
         ret->review = review_effect(c);
         ret->is_promoter = classification_is_promoter(c);

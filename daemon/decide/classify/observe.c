@@ -168,7 +168,7 @@ static TallyList response_tallies_make(Observer *observer, Classification *c, Ar
                                   .unhappy = c->kind == RECORD_FLAGGED };
         if (record->config->signals.reader_count > 0) {
                 /* A flagged response is stored, so the writer knows whether it is new, even if it was satisfied before. */
-                const bool was_tallied = score_counter_note_tallied(observer->scores, &c->response);
+                const bool was_tallied = score_counter_note_tallied(observer->scores, &c->response, record->read_at);
                 return was_tallied && c->kind != RECORD_FLAGGED ? (TallyList){ 0 }
                                                                 : signal_tallies(c, of_source, at, scratch);
         }
@@ -188,8 +188,11 @@ void observer_add_tallies(Observer *observer, TallyList tallies)
 
 TallyList observe_record(Observer *observer, Classification *c, Arena *scratch)
 {
-        if (c->kind == RECORD_IGNORED)
+        if (c->kind == RECORD_IGNORED) {
+                if (c->has_id && !observer->skips_scores)
+                        score_counter_pass_over(observer->scores, &c->response, c->record->read_at);
                 return (TallyList){ 0 };
+        }
 
         if (observer->fits)
                 mapping_check(observer, c, scratch);
@@ -197,8 +200,15 @@ TallyList observe_record(Observer *observer, Classification *c, Arena *scratch)
                 return (TallyList){ 0 };
 
         if (!observer->skips_scores)
-                score_counter_add(observer->scores, c->record->config, &c->response, c->record->read_at);
+                c->score_history =
+                        score_counter_add(observer->scores, c->record->config, &c->response, c->record->read_at);
         return response_tallies_make(observer, c, scratch);
+}
+
+void observe_replayed_record(Observer *observer, Classification *c, bool was_read)
+{
+        if (c->kind != RECORD_IGNORED && c->kind != RECORD_UNREADABLE)
+                score_counter_replay(observer->scores, c->record->config, &c->response, was_read, c->record->read_at);
 }
 
 /* ---- the counts -------------------------------------------------------------------------------------------------- */

@@ -10,14 +10,23 @@ enum {
         PART_BITS = (1 << RECENT_PARTS) - 1,
 };
 
+_Static_assert(sizeof(RecentEntry) == 48, "stored");
+
+typedef struct Generation {
+        uint16_t slots[SLOTS]; /* An index into `entries`, plus one; 0 if the slot is free. */
+        RecentEntry entries[RECENT_IDS];
+        size_t count;
+} Generation;
+
 struct RecentIds {
         SipKey key;
-        /* When the current table is half full, the other one is cleared and becomes current. */
-        uint64_t tables[2][SLOTS];
-        size_t current, current_count;
+        /* When the current generation is full, the other one is cleared and becomes current. */
+        Generation generations[2];
+        size_t current;
+        bool has_overflowed;
 
-        Arena *memory;     /* holds `pending` */
-        uint64_t *pending; /* the entries that no batch has taken yet */
+        Arena *memory;        /* holds `pending` */
+        RecentEntry *pending; /* the entries that no batch has taken yet */
         size_t pending_count, pending_capacity;
 };
 
@@ -49,56 +58,83 @@ static size_t first_slot(uint64_t hash)
         return (hash >> RECENT_PARTS) % SLOTS;
 }
 
-static uint64_t *slot_find(uint64_t table[static SLOTS], uint64_t hash)
+/* Returns the slot of the response's entry, or the free slot for it. */
+static size_t slot_find(const Generation *g, uint64_t hash)
 {
         size_t i = first_slot(hash);
-        while (table[i] != 0 && !is_same_response(table[i], hash))
+        while (g->slots[i] != 0 && !is_same_response(g->entries[g->slots[i] - 1].key, hash))
                 i = (i + 1) % SLOTS;
-        return &table[i];
+        return i;
 }
 
-/* Adds the entry's parts to those of its response, and returns the parts that it had before. A mere repeat changes
- * nothing, so that a new snapshot of a table does not push out the IDs that it has yet to repeat. */
-static unsigned entry_merge(RecentIds *ids, uint64_t entry)
+static const RecentEntry *generation_find(const Generation *g, uint64_t hash)
 {
-        uint64_t *slot = slot_find(ids->tables[ids->current], entry);
-        const uint64_t known = *slot != 0 ? *slot : *slot_find(ids->tables[ids->current ^ 1], entry);
-        const unsigned before = known & PART_BITS;
-        if ((entry & PART_BITS & ~before) == 0)
-                return before;
+        const uint16_t number = g->slots[slot_find(g, hash)];
+        return number != 0 ? &g->entries[number - 1] : NULL;
+}
 
-        if (*slot == 0 && ids->current_count == RECENT_IDS) {
+static void generation_clear(Generation *g)
+{
+        memset(g->slots, 0, sizeof(g->slots));
+        g->count = 0;
+}
+
+static const RecentEntry *entry_find(const RecentIds *ids, uint64_t hash)
+{
+        const RecentEntry *entry = generation_find(&ids->generations[ids->current], hash);
+        return entry ? entry : generation_find(&ids->generations[ids->current ^ 1], hash);
+}
+
+static void entry_set(RecentIds *ids, const RecentEntry *entry)
+{
+        Generation *g = &ids->generations[ids->current];
+        size_t slot = slot_find(g, entry->key);
+        if (g->slots[slot] == 0 && g->count == RECENT_IDS) {
                 ids->current ^= 1;
-                ids->current_count = 0;
-                memset(ids->tables[ids->current], 0, sizeof(ids->tables[0]));
-                slot = slot_find(ids->tables[ids->current], entry);
+                g = &ids->generations[ids->current];
+                ids->has_overflowed |= g->count > 0;
+                generation_clear(g);
+                slot = first_slot(entry->key);
         }
-        ids->current_count += *slot == 0;
-        *slot = entry | before;
-        return before;
+        if (g->slots[slot] == 0)
+                g->slots[slot] = (uint16_t)++g->count;
+        g->entries[g->slots[slot] - 1] = *entry;
 }
 
 uint64_t recent_ids_hash(const RecentIds *ids, uint64_t source_hash, Text id)
 {
         const SipKey key = { { ids->key.words[0] ^ source_hash, ids->key.words[1] } };
-        const uint64_t hash = siphash(key, id) & ~(uint64_t)PART_BITS;
-        /* The tables rarely stay in the processor's cache; they are loaded while the caller reads the fields. */
-        __builtin_prefetch(&ids->tables[0][first_slot(hash)]);
-        __builtin_prefetch(&ids->tables[1][first_slot(hash)]);
-        return hash;
+        return siphash(key, id) & ~(uint64_t)PART_BITS;
+}
+
+RecentEntry recent_ids_get(const RecentIds *ids, uint64_t hash, bool *ret_is_known)
+{
+        const RecentEntry *entry = entry_find(ids, hash);
+        *ret_is_known = entry != NULL;
+        return entry ? *entry : (RecentEntry){ .key = hash };
+}
+
+bool recent_ids_has_overflowed(const RecentIds *ids)
+{
+        return ids->has_overflowed;
 }
 
 /* ---- new entries ------------------------------------------------------------------------------------------------- */
 
-static void pending_add(RecentIds *ids, uint64_t entry)
+/* Converts between the host's byte order and the stored one, in either direction. */
+static void entry_byte_order_convert(RecentEntry *entry)
 {
-        const size_t count = ids->pending_count;
-        if (count > 0 && is_same_response(ids->pending[count - 1], entry)) {
-                ids->pending[count - 1] |= entry;
-                return;
+        entry->key = htole64(entry->key);
+        entry->submitted.us = (int64_t)htole64((uint64_t)entry->submitted.us);
+        entry->record_at.us = (int64_t)htole64((uint64_t)entry->record_at.us);
+        entry->cell = htole32(entry->cell);
+        entry->day = htole16(entry->day);
+        entry->customer = htole16(entry->customer);
+        for (ScoreKind kind = 0; kind < SCORE_KIND_MAX; kind++) {
+                entry->scores[kind] = htole16(entry->scores[kind]);
+                entry->buckets_seen[kind] = htole16(entry->buckets_seen[kind]);
         }
-        ids->pending = arena_grow(ids->memory, ids->pending, count, &ids->pending_capacity, sizeof(uint64_t));
-        ids->pending[ids->pending_count++] = entry;
+        entry->revision = htole16(entry->revision);
 }
 
 static void pending_clear(RecentIds *ids)
@@ -108,12 +144,19 @@ static void pending_clear(RecentIds *ids)
         arena_reset(ids->memory);
 }
 
-unsigned recent_ids_test_and_set(RecentIds *ids, uint64_t hash, unsigned parts)
+void recent_ids_put(RecentIds *ids, const RecentEntry *entry)
 {
-        const unsigned before = entry_merge(ids, hash | parts);
-        if ((parts & ~before) != 0)
-                pending_add(ids, hash | parts | before);
-        return before;
+        size_t count = ids->pending_count;
+        if (count == 0 || !is_same_response(ids->pending[count - 1].key, entry->key)) {
+                ids->pending =
+                        arena_grow(ids->memory, ids->pending, count, &ids->pending_capacity, sizeof(RecentEntry));
+                ids->pending_count = ++count;
+        }
+        RecentEntry *newest = &ids->pending[count - 1];
+        *newest = *entry;
+        if (newest->revision < UINT16_MAX)
+                newest->revision++;
+        entry_set(ids, newest);
 }
 
 bool recent_ids_is_full(const RecentIds *ids)
@@ -126,8 +169,8 @@ void recent_ids_move(RecentIds *ids, ScoreList *to, Arena *arena)
         if (ids->pending_count == 0)
                 return;
         for (size_t i = 0; i < ids->pending_count; i++)
-                ids->pending[i] = htole64(ids->pending[i]);
-        const Text more = { (const char *)ids->pending, ids->pending_count * sizeof(uint64_t) };
+                entry_byte_order_convert(&ids->pending[i]);
+        const Text more = { (const char *)ids->pending, ids->pending_count * sizeof(RecentEntry) };
         to->ids = to->ids.len > 0 ? arena_join(arena, to->ids, more) : arena_text(arena, more);
         pending_clear(ids);
 }
@@ -135,8 +178,9 @@ void recent_ids_move(RecentIds *ids, ScoreList *to, Arena *arena)
 void recent_ids_discard(RecentIds *ids)
 {
         pending_clear(ids);
-        memset(ids->tables, 0, sizeof(ids->tables));
-        ids->current_count = 0;
+        generation_clear(&ids->generations[0]);
+        generation_clear(&ids->generations[1]);
+        ids->has_overflowed = false;
 }
 
 /* ---- stored entries ---------------------------------------------------------------------------------------------- */
@@ -162,15 +206,31 @@ int recent_ids_read(Session *session, int64_t after, Arena *arena, StoredIds *re
         return 0;
 }
 
+/* An instance also reads its own entries back, and may have newer ones by then. */
+static void entry_merge(RecentIds *ids, RecentEntry stored)
+{
+        const RecentEntry *known = entry_find(ids, stored.key);
+        if (!known) {
+                entry_set(ids, &stored);
+                return;
+        }
+        RecentEntry merged = stored.revision > known->revision ? stored : *known;
+        merged.key = stored.key | known->key;
+        if (merged.revision != known->revision || merged.key != known->key)
+                entry_set(ids, &merged);
+}
+
 void recent_ids_load(RecentIds *ids, const StoredIds *stored)
 {
         ids->key = stored->key;
         for (size_t i = 0; i < stored->batch_count; i++) {
-                const Text entries = stored->batches[i].entries;
-                for (size_t at = 0; entries.len - at >= sizeof(uint64_t); at += sizeof(uint64_t)) {
-                        uint64_t entry;
-                        memcpy(&entry, entries.data + at, sizeof(entry));
-                        (void)entry_merge(ids, le64toh(entry));
+                const CountedIds *row = &stored->batches[i];
+                const size_t size = (size_t)row->entry_bytes;
+                for (size_t at = 0; size > 0 && row->entries.len - at >= size; at += size) {
+                        RecentEntry entry = { 0 };
+                        memcpy(&entry, row->entries.data + at, MIN_OF(size, sizeof(entry)));
+                        entry_byte_order_convert(&entry);
+                        entry_merge(ids, entry);
                 }
         }
 }

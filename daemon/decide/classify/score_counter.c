@@ -3,11 +3,17 @@
 #include <stdlib.h>
 
 #include "case/measure.h"
+#include "classify/classify.h"
 #include "math/tally.h"
 #include "rules/expr.h"
+#include "rules/guest.h"
+#include "values/customer_id.h"
 
 enum {
         CELLS_MAX = 4096,
+        /* An entry holds a score as a fraction with this denominator, which is exact for scales of up to 13 points. */
+        SCORE_STEPS = 55440,
+        ALL_KINDS = (1 << SCORE_KIND_MAX) - 1,
 };
 
 _Static_assert(FIELD_NPS + SCORE_CSAT == FIELD_CSAT && FIELD_NPS + SCORE_CES == FIELD_CES, "same order");
@@ -16,6 +22,7 @@ typedef struct CellEntry CellEntry;
 struct CellEntry {
         CellEntry *in_bucket, *older;
         uint64_t hash;
+        uint32_t names_hash; /* as in RecentEntry.cell */
         ScoreCell cell;
 };
 
@@ -69,7 +76,7 @@ static Text retainable_field_text(Response *r, FieldId field)
  * except for an anonymous response, because free text could identify its author. */
 static Text counted_territory(const Config *config, Response *r, WallTime now)
 {
-        if (config->roster.territory_count == 0 && !response_text(r, FIELD_CUSTOMER).data)
+        if (config->roster.territory_count == 0 && !response_names_customer(r))
                 return TEXT_NONE;
         return roster_retained_territory(&config->roster, retainable_field_text(r, FIELD_TERRITORY), now, now);
 }
@@ -98,11 +105,11 @@ static int64_t response_day(const Config *config, Response *r, WallTime now)
 }
 
 /* Returns an empty cell for the response. Its owner is whoever would get a case for the response now. */
-static ScoreCell cell_make(const Config *config, Response *r, WallTime now, Arena *arena)
+static ScoreCell cell_make(const Config *config, Response *r, int64_t day, WallTime now, Arena *arena)
 {
         const Party owner = route_party(&config->routes, &config->roster, r, now, r->arena);
         ScoreCell cell = {
-                .day = response_day(config, r, now),
+                .day = day,
                 .source = r->source->name,
                 .unit = party_unit(&config->roster, owner, now),
                 .owner = party_id(owner),
@@ -120,91 +127,305 @@ static ScoreVersion *version_append(ScoreList *list, Arena *arena)
         return &list->versions[list->version_count++];
 }
 
-static void score_version_record(ScoreCounter *counter, const Config *config, Response *r, unsigned kinds, WallTime now)
+/* The scores of one record. */
+typedef struct RecordScores {
+        unsigned kinds; /* 1 << ScoreKind for each score that it has */
+        double fractions[SCORE_KIND_MAX];
+} RecordScores;
+
+static RecordScores record_scores_read(Response *r)
 {
-        const Truth is_complete = r->source->complete ? expr_eval(r->source->complete, r, r->arena) : TRUTH_UNKNOWN;
+        RecordScores scores = { 0 };
+        for (ScoreKind kind = 0; kind < SCORE_KIND_MAX; kind++) {
+                const FieldPlace *place = r->source->place_of[FIELD_NPS + kind];
+                const Value *value = place && place->has_scale ? response_value(r, place->field) : NULL;
+                if (!value || value->type != VALUE_NUMBER)
+                        continue;
+                scores.kinds |= 1U << kind;
+                scores.fractions[kind] = score_fraction(value->number, place->scale_min, place->scale_max);
+        }
+        return scores;
+}
+
+static void score_version_record(ScoreCounter *counter, const Config *config, Response *r, const RecordScores *scores,
+                                 WallTime now)
+{
+        const Truth is_complete = response_complete_condition_eval(r, r->arena);
         ScoreVersion version = {
                 .id = arena_text(counter->memory, r->id),
-                .cell = cell_make(config, r, now, counter->memory),
+                .cell = cell_make(config, r, response_day(config, r, now), now, counter->memory),
                 .record_at = wall_earlier(r->place.record_time, now),
                 .is_complete = is_complete == TRUTH_TRUE,
                 .is_partial = is_complete == TRUTH_FALSE,
         };
         version.given_at = r->submitted_note == SUBMITTED_GIVEN ? r->submitted : WALL_NONE;
-        for (ScoreKind kind = 0; kind < SCORE_KIND_MAX; kind++) {
-                const FieldPlace *place = r->source->place_of[FIELD_NPS + kind];
-                if (kinds >> kind & 1)
-                        version.scores[kind] = (Real){ score_fraction(response_value(r, place->field)->number,
-                                                                      place->scale_min, place->scale_max),
-                                                       true };
-        }
+        for (ScoreKind kind = 0; kind < SCORE_KIND_MAX; kind++)
+                if (scores->kinds >> kind & 1)
+                        version.scores[kind] = (Real){ scores->fractions[kind], true };
         *version_append(&counter->passed, counter->memory) = version;
 }
 
 /* Returns the hash that identifies the response's cell. Cells are compared by this 64-bit hash alone, not by their
  * names. */
-static uint64_t cell_hash(const Config *config, Response *r, uint64_t of_source, WallTime now)
+static uint64_t cell_hash(const Config *config, Response *r, uint64_t of_source, int64_t day, WallTime now)
 {
-        const int64_t day = response_day(config, r, now);
         const Text territory = retainable_field_text(r, FIELD_TERRITORY),
                    department = retainable_field_text(r, FIELD_DEPARTMENT);
         /* Routing is the costliest step. If the territory alone decides the owner, the hash can do without it. */
         const bool is_implied = territory.len > 0 && routes_need_only_territory(&config->routes);
         const Text owner_id =
                 is_implied ? TEXT_NONE : party_id(route_party(&config->routes, &config->roster, r, now, r->arena));
-        const bool is_anonymous = !response_text(r, FIELD_CUSTOMER).data;
+        const bool is_anonymous = !response_names_customer(r);
         const uint64_t seed = of_source + 2 * (uint64_t)day + is_anonymous;
         return hash_with(hash_with(hash_with(seed, owner_id), territory), department);
 }
 
-static ScoreCell *cell_find_or_add(ScoreCounter *counter, const Config *config, Response *r, uint64_t hash,
-                                   WallTime now)
+/* Unlike cell_hash(), this still identifies the cell after the configuration has changed. It is never 0. */
+static uint32_t cell_names_hash(const ScoreCell *cell)
 {
+        const uint64_t of_people = hash_with(hash_with(0, cell->unit), cell->owner);
+        return (uint32_t)hash_with(hash_with(of_people, cell->territory), cell->department) | 1;
+}
+
+static CellEntry *cell_find_or_add(ScoreCounter *counter, const Config *config, Response *r, uint64_t of_source,
+                                   int64_t day, WallTime now)
+{
+        const uint64_t hash = cell_hash(config, r, of_source, day, now);
         CellEntry **bucket = &counter->buckets[hash % CELLS_MAX];
         for (CellEntry *e = *bucket; e; e = e->in_bucket)
                 if (e->hash == hash)
-                        return &e->cell;
+                        return e;
         CellEntry *e = arena_new_of(counter->memory, CellEntry);
-        *e = (CellEntry){ *bucket, counter->newest, hash, cell_make(config, r, now, counter->memory) };
+        *e = (CellEntry){ *bucket, counter->newest, hash, .cell = cell_make(config, r, day, now, counter->memory) };
+        e->names_hash = cell_names_hash(&e->cell);
         *bucket = counter->newest = e;
         counter->count++;
-        return &e->cell;
+        return e;
 }
 
-void score_counter_add(ScoreCounter *counter, const Config *config, Response *r, WallTime now)
+/* ---- a response's entry ------------------------------------------------------------------------------------------ */
+
+typedef struct RecordCount {
+        Response *r;
+        RecordScores scores;
+        uint64_t of_source;
+        WallTime submitted, record_at; /* These and `customer` are as in RecentEntry. */
+        uint16_t customer;
+        RecentEntry entry; /* a copy */
+        bool is_known;     /* The entry existed. */
+} RecordCount;
+
+static uint16_t score_steps(double fraction)
 {
-        const FieldPlace *const *places = &r->source->place_of[FIELD_NPS];
-        const uint64_t of_source = hash_with(0, r->source->name);
-        const uint64_t of_id = recent_ids_hash(counter->recent, of_source, r->id);
-        unsigned kinds = 0;
-        for (ScoreKind kind = 0; kind < SCORE_KIND_MAX; kind++)
-                if (places[kind] && places[kind]->has_scale &&
-                    response_value(r, places[kind]->field)->type == VALUE_NUMBER)
-                        kinds |= 1U << kind;
-        if (kinds == 0)
+        return (uint16_t)(fraction * SCORE_STEPS + 0.5);
+}
+
+/* Returns 1 << ScoreKind for each of the record's scores that differs from the counted one. */
+static unsigned changed_kinds(const RecordCount *x)
+{
+        unsigned changed = 0;
+        for (ScoreKind kind = 0; kind < SCORE_KIND_MAX; kind++) {
+                const bool both_have_it = (x->scores.kinds >> kind & 1) && x->entry.buckets_seen[kind] != 0;
+                if (both_have_it && score_steps(x->scores.fractions[kind]) != x->entry.scores[kind])
+                        changed |= 1U << kind;
+        }
+        return changed;
+}
+
+static bool entry_is_of_other_customer(const RecordCount *x)
+{
+        return x->entry.customer != 0 && x->customer != 0 && x->entry.customer != x->customer;
+}
+
+/* If a survey promises anonymity, the exact time could show who gave a score. */
+static WallTime remembered_time(const Source *source, WallTime t)
+{
+        return source->anonymous == ANONYMOUS_COUNT ? (WallTime){ t.us - t.us % SPAN_DAY.us } : t;
+}
+
+static void record_count_begin(const ScoreCounter *counter, Response *r, WallTime now, RecordCount *x)
+{
+        x->r = r;
+        x->scores = record_scores_read(r);
+        x->of_source = hash_with(0, r->source->name);
+        if (!wall_is_set(r->submitted))
+                response_date(r);
+        x->submitted = remembered_time(r->source, r->submitted);
+        x->record_at = remembered_time(r->source, wall_earlier(r->place.record_time, now));
+
+        /* The ID's hash is mixed in, so that one customer's entries cannot be linked. */
+        const uint64_t of_id = recent_ids_hash(counter->recent, x->of_source, r->id);
+        const bool has_customer = response_has(r, FIELD_CUSTOMER);
+        const uint64_t of_customer = has_customer ? customer_key_hash(response_text(r, FIELD_CUSTOMER)) : 0;
+        x->customer = has_customer ? (uint16_t)(((of_id | 1) * of_customer) >> 48 | 1) : 0;
+
+        x->entry = recent_ids_get(counter->recent, of_id, &x->is_known);
+        if (!entry_is_of_other_customer(x))
                 return;
-        if (r->source->updates.us > 0 || r->source->poll) {
-                score_version_record(counter, config, r, kinds, now);
+        const uint64_t of_reused_id = recent_ids_hash(counter->recent, x->of_source ^ of_customer, r->id);
+        bool has_own;
+        const RecentEntry own = recent_ids_get(counter->recent, of_reused_id, &has_own);
+
+        /* With the same time and scores, only the customer's ID was corrected. Cases do likewise: see cases/reused_id.h. */
+        if (has_own || x->entry.submitted.us != x->submitted.us || changed_kinds(x) != 0) {
+                x->entry = own;
+                x->is_known = has_own;
+        }
+}
+
+static ScoreHistory score_history(const RecordCount *x)
+{
+        ScoreHistory history = {
+                .is_undated_edit = changed_kinds(x) != 0 && !wall_before(x->entry.submitted, x->submitted),
+                .is_seen = true,
+        };
+        for (ScoreKind kind = 0; kind < SCORE_KIND_MAX; kind++)
+                if (x->scores.kinds >> kind & 1)
+                        history.is_seen &= x->entry.buckets_seen[kind] >> score_bucket(x->scores.fractions[kind]) & 1;
+        return history;
+}
+
+/* Returns whether the record is an older version than the counted one. Cases use the same order: see cases/version.c. */
+static bool record_is_outdated(const RecordCount *x)
+{
+        Response *r = x->r;
+        if (wall_before(x->record_at, x->entry.record_at))
+                return true;
+        if (r->submitted_note == SUBMITTED_GIVEN && wall_before(x->submitted, x->entry.submitted))
+                return true;
+        return x->entry.is_complete && response_complete_condition_eval(r, r->arena) == TRUTH_FALSE;
+}
+
+/* ---- counting ---------------------------------------------------------------------------------------------------- */
+
+/* Counts these of the record's scores in the cell, in place of the earlier ones. */
+static void scores_count(RecordCount *x, unsigned kinds, ScoreCounts *counts)
+{
+        RecentEntry *entry = &x->entry;
+        const unsigned counted = recent_entry_parts(entry) & ALL_KINDS;
+        counts->responses += counted == 0;
+        for (ScoreKind kind = 0; kind < SCORE_KIND_MAX; kind++) {
+                if (!(kinds >> kind & 1))
+                        continue;
+                if (counted >> kind & 1)
+                        score_add_fraction(&counts->of[kind], (double)entry->scores[kind] / SCORE_STEPS, -1);
+                score_add_fraction(&counts->of[kind], x->scores.fractions[kind], 1);
+                entry->scores[kind] = score_steps(x->scores.fractions[kind]);
+                entry->buckets_seen[kind] |= (uint16_t)(1U << score_bucket(x->scores.fractions[kind]));
+        }
+        entry->key |= kinds;
+}
+
+/* Counts the scores that the response did not have yet, and moves those that have changed. */
+static void record_count(ScoreCounter *counter, const Config *config, RecordCount *x, WallTime now)
+{
+        RecentEntry *entry = &x->entry;
+        Response *r = x->r;
+        const unsigned counted = recent_entry_parts(entry) & ALL_KINDS, added = x->scores.kinds & ~counted;
+        const bool is_newest = !x->is_known || !record_is_outdated(x);
+        const unsigned changed = is_newest && x->is_known ? changed_kinds(x) : 0;
+        const bool is_complete = response_complete_condition_eval(r, r->arena) == TRUTH_TRUE;
+        const bool is_dated_later = r->submitted_note == SUBMITTED_GIVEN && wall_before(entry->submitted, x->submitted);
+        const bool is_later_version = is_newest && (is_dated_later || (is_complete && !entry->is_complete));
+        /* A repeat changes nothing, so that a new snapshot of a table does not push out the IDs that it has yet to repeat. */
+        if (added == 0 && changed == 0 && !is_later_version)
+                return;
+
+        const int64_t day = entry->cell != 0 ? entry->day : response_day(config, r, now);
+        CellEntry *cell = cell_find_or_add(counter, config, r, x->of_source, day, now);
+        if (counted == 0) {
+                entry->day = (uint16_t)day;
+                entry->cell = entry->day == day ? cell->names_hash : 0;
+        }
+        const bool is_same_cell = entry->cell == cell->names_hash;
+        scores_count(x, is_same_cell ? added | changed : added, &cell->cell.counts);
+        if (added != 0 && !is_same_cell)
+                entry->cell = 0; /* The scores are now in two cells. */
+
+        if (is_newest) {
+                entry->submitted = x->submitted;
+                entry->record_at = x->record_at;
+        }
+        if (x->customer != 0)
+                entry->customer = x->customer;
+        entry->is_complete |= is_complete;
+        entry->is_passed_over = false;
+        recent_ids_put(counter->recent, entry);
+}
+
+static void scored_record_count(ScoreCounter *counter, const Config *config, RecordCount *x, WallTime now)
+{
+        if (!source_has_score_versions(x->r->source)) {
+                record_count(counter, config, x, now);
                 return;
         }
-        const uint64_t of_cell = cell_hash(config, r, of_source, now);
-        const unsigned before = recent_ids_test_and_set(counter->recent, of_id, kinds) & ~(unsigned)RECENT_TALLIES;
-        kinds &= ~before;
-        if (kinds == 0)
-                return;
-        ScoreCounts *counts = &cell_find_or_add(counter, config, r, of_cell, now)->counts;
-        counts->responses += before == 0;
-        for (ScoreKind kind = 0; kind < SCORE_KIND_MAX; kind++)
-                if (places[kind] && kinds >> kind & 1)
-                        score_add(&counts->of[kind], response_value(r, places[kind]->field)->number,
-                                  places[kind]->scale_min, places[kind]->scale_max);
+        score_version_record(counter, config, x->r, &x->scores, now);
+        if (x->entry.is_passed_over) {
+                x->entry.is_passed_over = false;
+                recent_ids_put(counter->recent, &x->entry);
+        }
 }
 
-bool score_counter_note_tallied(ScoreCounter *counter, const Response *r)
+static void entry_pass_over(ScoreCounter *counter, RecordCount *x)
 {
-        const uint64_t of_id = recent_ids_hash(counter->recent, hash_with(0, r->source->name), r->id);
-        return (recent_ids_test_and_set(counter->recent, of_id, RECENT_TALLIES) & RECENT_TALLIES) != 0;
+        if (x->is_known)
+                return;
+        x->entry.is_passed_over = true;
+        recent_ids_put(counter->recent, &x->entry);
 }
+
+ScoreHistory score_counter_add(ScoreCounter *counter, const Config *config, Response *r, WallTime now)
+{
+        RecordCount x;
+        record_count_begin(counter, r, now, &x);
+        if (x.scores.kinds == 0) {
+                entry_pass_over(counter, &x);
+                return (ScoreHistory){ 0 };
+        }
+        const ScoreHistory history = x.is_known ? score_history(&x) : (ScoreHistory){ 0 };
+        scored_record_count(counter, config, &x, now);
+        return history;
+}
+
+void score_counter_pass_over(ScoreCounter *counter, Response *r, WallTime now)
+{
+        /* A shared topic's other records have no score. They would only push out the responses. */
+        if (record_scores_read(r).kinds == 0)
+                return;
+        RecordCount x;
+        record_count_begin(counter, r, now, &x);
+        entry_pass_over(counter, &x);
+}
+
+/* The lack of an entry proves nothing for a record that was read: the entry may have been dropped, or be under another
+ * mapping of the ID. */
+static bool replay_may_count(const ScoreCounter *counter, const RecordCount *x, bool was_read)
+{
+        if (source_has_score_versions(x->r->source))
+                return x->entry.is_passed_over;
+        return x->is_known || (!was_read && !recent_ids_has_overflowed(counter->recent));
+}
+
+void score_counter_replay(ScoreCounter *counter, const Config *config, Response *r, bool was_read, WallTime now)
+{
+        RecordCount x;
+        record_count_begin(counter, r, now, &x);
+        if (x.scores.kinds != 0 && replay_may_count(counter, &x, was_read))
+                scored_record_count(counter, config, &x, now);
+}
+
+bool score_counter_note_tallied(ScoreCounter *counter, Response *r, WallTime now)
+{
+        RecordCount x;
+        record_count_begin(counter, r, now, &x);
+        if (recent_entry_parts(&x.entry) & RECENT_TALLIES)
+                return true;
+        x.entry.key |= RECENT_TALLIES;
+        recent_ids_put(counter->recent, &x.entry);
+        return false;
+}
+
+/* ---- the batch --------------------------------------------------------------------------------------------------- */
 
 bool score_counter_is_full(const ScoreCounter *counter)
 {
@@ -220,9 +441,23 @@ static void cells_clear(ScoreCounter *counter)
         arena_reset(counter->memory);
 }
 
+/* An edit that could not be moved leaves such a cell. */
+static bool score_counts_are_empty(const ScoreCounts *counts)
+{
+        for (ScoreKind kind = 0; kind < SCORE_KIND_MAX; kind++) {
+                const ScoreHistogram *h = &counts->of[kind];
+                for (int i = 0; i < SCORE_BUCKETS; i++)
+                        if (h->buckets[i] != 0 || h->sum != 0)
+                                return false;
+        }
+        return true;
+}
+
 void score_counter_move(ScoreCounter *counter, ScoreList *to, Arena *arena)
 {
         for (const CellEntry *e = counter->newest; e; e = e->older) {
+                if (score_counts_are_empty(&e->cell.counts))
+                        continue;
                 to->items = arena_grow(arena, to->items, to->count, &to->capacity, sizeof(ScoreCell));
                 to->items[to->count] = e->cell;
                 names_copy(&to->items[to->count++], arena);

@@ -46,7 +46,8 @@ static int fetched_of_subject(Txn *tx, Delivery *row, Subject *s)
         WallTime there = recipient_available_at(tx, row, s->policy, tx->now);
         const bool is_line = joins_summary(tx, s, row); /* what counts is whether the recipient is away when that leaves */
         const WallTime cover_at = recipient_day_off_cover(tx, s, row, row->recipient, tx->now).at;
-        if (!is_line && wall_before(tx->now, wall_earlier(there, cover_at)) && !(c && recipient_drop_reason(tx, c, row)))
+        const bool is_early = !is_line && wall_before(tx->now, wall_earlier(there, cover_at));
+        if (is_early && !(c && recipient_drop_reason(tx, c, row)) && !recipient_work_is_covered(tx, s, row, row->recipient, tx->now))
                 return outbox_postpone(tx, row, wall_earlier(there, cover_at));
         int r = outbox_readdress(tx, s, row, is_line ? wall_later(outbox_sending_time(tx, s, row), there) : tx->now);
         if (r != 0)

@@ -47,7 +47,7 @@ int offsets_store(Txn *tx)
         r = store_scores_add(tx->store, &tx->batch->scores);
         if (r < 0)
                 return r;
-        r = store_counted_ids_add(tx->store, tx->batch->scores.ids, RECENT_ENTRIES_STORED);
+        r = store_counted_ids_add(tx->store, tx->batch->scores.ids, sizeof(RecentEntry), RECENT_ENTRIES_STORED);
         if (r < 0)
                 return r;
         r = downtime_count_responses(tx);

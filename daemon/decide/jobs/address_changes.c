@@ -2,7 +2,7 @@
 
 #include "access/link_address.h"
 #include "case/delivery_key.h"
-#include "case/substitute.h"
+#include "case/work.h"
 #include "cluster/cluster.h"
 #include "config/team_channel.h"
 #include "outbox/outbox.h"
@@ -172,19 +172,15 @@ static int owns_case(Txn *tx, const Person *person, Arena *arena)
         return count;
 }
 
-static bool has_or_covers_follow_up(Txn *tx, const Person *person, const Case *cases, int count)
+static bool has_open_work(Txn *tx, const Person *person, const Case *cases, int count)
 {
         const Staff staff = txn_staff(tx);
         const ArenaMark start = arena_mark(tx->arena);
         bool has_work = false;
-        for (const Case *c = cases; c < cases + count && !has_work; c++)
-                for (size_t i = 0; i < c->follow_ups.count && !has_work; i++) {
-                        const Party assignee = roster_party(staff.roster, c->follow_ups.items[i].who, tx->now);
-                        const Substitute substitute =
-                                substitute_find(&staff, assignee, COVERING_REQUESTS, TEXT_NONE, tx->arena);
-                        has_work = party_includes(assignee, person->id) || party_includes(substitute.party, person->id);
-                        arena_rewind(tx->arena, start);
-                }
+        for (const Case *c = cases; c < cases + count && !has_work; c++) {
+                has_work = work_list_involves(case_work(c, &staff, tx->arena), person->id);
+                arena_rewind(tx->arena, start);
+        }
         return has_work;
 }
 
@@ -216,7 +212,7 @@ static int change_announce(Txn *tx, const AddressChange *change, const Case *cas
         const int owns = owns_case(tx, person, arena);
         if (owns < 0)
                 return owns;
-        if (owns == 0 && !has_or_covers_follow_up(tx, person, cases, count))
+        if (owns == 0 && !has_open_work(tx, person, cases, count))
                 return 0;
         return work_list_enqueue(tx, person, change);
 }

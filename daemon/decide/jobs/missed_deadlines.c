@@ -1,7 +1,7 @@
-/* missed_deadlines.c - whenever somebody's working day starts, queues a summary line for each missed deadline that no
+/* missed_deadlines.c - whenever somebody's working day starts, queues a summary reminder for each missed deadline that no
  * escalation has reported to them, because a pause or least_notice holds it (guarantee L6). */
-#include "outbox/lists.h"
 #include "outbox/outbox.h"
+#include "outbox/summary.h"
 #include "store/case_scan.h"
 #include "txn/scheduler.h"
 
@@ -39,7 +39,7 @@ static int missed_deadline_enqueue_lines(Txn *tx, const DeadlineRound *round, co
         int r = subject_load(tx, miss->number, false, &s);
         if (r < 0)
                 return r;
-        const int count = summary_unreported_lines(tx, &s, round->after, tx->now, &lines);
+        const int count = summary_miss_reminders(tx, &s, round->after, tx->now, &lines);
         r = MIN_OF(count, 0);
         for (int i = 0; i < count && r >= 0; i++)
                 if (!wall_before(round->until, lines[i].due_at))

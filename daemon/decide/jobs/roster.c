@@ -5,6 +5,7 @@
 #include "base/number_set.h"
 #include "cases/events.h"
 #include "cases/owners.h"
+#include "cases/transfer.h"
 #include "outbox/reviewer.h"
 #include "jobs/address_changes.h"
 #include "jobs/jobs.h"
@@ -14,6 +15,8 @@
 #include "store/meta.h"
 #include "store/people.h"
 #include "txn/scheduler.h"
+#include "cases/substitute_notice.h"
+#include "vacancy_notice.h"
 
 enum {
         CASES_AT_ONCE = 512, /* a turn */
@@ -130,6 +133,8 @@ static int round_begin(Txn *tx, RosterJob *job)
         calendars_compare(tx, job, kept);
         job->began_at = tx->now;
         r = session_reload(tx->session, STALE_ABSENCES);
+        if (r >= 0)
+                r = vacancies_notify(tx);
         return r < 0 ? r : address_changes_follow(tx);
 }
 
@@ -161,6 +166,7 @@ static int round_end(Txn *tx, RosterJob *job)
         job->after = (CasePlace){ 0 };
         job->at = absences_next_change(session_absences(tx->session), job->began_at);
         job->at = wall_earlier(job->at, address_changes_next_joiner(tx->config, job->began_at));
+        job->at = wall_earlier(job->at, substitutes_next_day_off(roster, job->began_at));
         for (size_t i = 0; i < roster->person_count; i++)
                 if (wall_before(job->began_at, roster->persons[i].until))
                         job->at = wall_earlier(job->at, roster->persons[i].until);
@@ -169,7 +175,9 @@ static int round_end(Txn *tx, RosterJob *job)
                 r = reviews_cover(tx);
         if (r >= 0)
                 r = former_owner_notices_reschedule(tx);
-        return r < 0 ? r : follow_ups_cover(tx);
+        if (r >= 0)
+                r = leavers_work_transfer_all(tx);
+        return r < 0 ? r : substitutes_notify(tx);
 }
 
 /* By a clock in doubt nobody has left: all are looked at again when that is over. */
@@ -286,8 +294,7 @@ static int commitment_plan(Txn *tx, const Roster *before, const Case *c, const F
         Case next = *c;
         kept.who = roster_id_in(&tx->config->roster, before, f->who);
         next.owner = roster_id_in(&tx->config->roster, before, c->owner);
-        next.follow_ups = (FollowUpList){ &kept, 1 };
-        const int r = follow_ups_heir(&then, &next, &heir);
+        const int r = leavers_work_preview(&then, &next, &kept, &heir);
         if (r >= 0 && party_is_somebody(heir) && ++change->commitments <= SHOWN_MAX)
                 buffer_putf(lines, "  #%lld %s from " TEXT_F " to " TEXT_F "\n", (long long)c->number,
                             f->is_appointment ? "appointment" : "commitment", TEXT_ARG(kept.who), TEXT_ARG(party_id(heir)));

@@ -1,4 +1,5 @@
 /* update_filter.c - fills the classifier's filter of stored responses that a later record may still update. */
+#include "cases/reused_id.h"
 #include "classify/growing.h"
 #include "store/responses.h"
 #include "store/reviews.h"
@@ -21,7 +22,7 @@ static int filter_add_reviews(Txn *tx, const Config *config)
         for (int i = 0; i < count; i++) {
                 const Source *source = config_source(config, rows[i].response.source);
                 if (source)
-                        growing_add(tx->writer->growing, source, rows[i].response.id, tx->now);
+                        growing_add(tx->writer->growing, source, reused_id_given(rows[i].response.id), tx->now);
         }
         return count;
 }
@@ -39,7 +40,7 @@ static int filter_load_next_page(Txn *tx, void *state)
         const Span awaited = config->reports.second_score;
         Span longest = awaited;
         for (size_t i = 0; i < config->source_count; i++)
-                longest.us = MAX_OF(longest.us, source_grows_for(&config->sources[i]).us);
+                longest.us = MAX_OF(longest.us, source_editable_for(&config->sources[i]).us);
         const int r = longest.us > 0 && config->rules.has_review && job->before == INT64_MAX
                               ? filter_add_reviews(tx, config)
                               : 0;
@@ -56,8 +57,8 @@ static int filter_load_next_page(Txn *tx, void *state)
                 if (!wall_is_set(job->since))
                         job->since = wall_sub(wall_earlier(rows[i].recorded_at, tx->now),
                                               (Span){ 2 * longest.us + SPAN_DAY.us });
-                if (source && source_grows_for(source).us > 0)
-                        growing_add(tx->writer->growing, source, rows[i].id, rows[i].recorded_at);
+                if (source && source_editable_for(source).us > 0)
+                        growing_add(tx->writer->growing, source, reused_id_given(rows[i].id), rows[i].recorded_at);
                 if (source && rows[i].customer.data)
                         growing_add_until(tx->writer->growing, source, rows[i].customer,
                                           wall_add(rows[i].recorded_at, awaited));

@@ -66,6 +66,18 @@ static void about_add_case(const Txn *tx, const Subject *s, const Case *c, About
                 about->next_at = ladder_pause_end(&s->scene);
 }
 
+/* Returns why the message goes to somebody else than it was meant for. */
+static CoverWhy cover_reason(const Txn *tx, const Delivery *row)
+{
+        if (!row->instead_of.data)
+                return COVER_NONE;
+        const CoverWhy cover = recipient_message_cover_reason(tx, row, row->instead_of, tx->now);
+        if (cover != COVER_NONE)
+                return cover;
+        return absence_until_return(session_absences(tx->session), row->instead_of, tx->now) ? COVER_AWAY
+                                                                                             : COVER_DAY_OFF;
+}
+
 /* Lists the members of the owning group for whom a team channel gets this one message: see
  * team_message_is_duplicate(). If a colleague has claimed the case, the group is the one that had it before. */
 static void about_add_team_channel_peers(const Txn *tx, const Subject *s, const Delivery *row, About *about)
@@ -193,7 +205,7 @@ static void rejected_quotations_remove(const Subject *s, Delivery *d, About *abo
         d->merged_notes = TEXT_NONE;
         if (about->next_steps.data)
                 about->next_steps = s->unquoted_next_steps;
-        occasion->note = occasion->message = occasion->excerpt = TEXT_NONE;
+        occasion->note = occasion->latest_note = occasion->message = occasion->excerpt = TEXT_NONE;
         rejected_words_remove(d, about);
 }
 
@@ -209,7 +221,7 @@ static void quotations_remove(const Subject *s, Delivery *d, About *about, Quoti
                         phrase(delivery_language(d), PHRASE("The customer says the problem is not resolved.")));
         else if (has_note && (quoting != QUOTING_WITHOUT_NOTES || !occasion->is_from_customer))
                 d->note = note_without_quotation(d, occasion->note, is_team && !occasion->is_from_customer);
-        d->merged_notes = TEXT_NONE;
+        d->merged_notes = occasion->latest_note = TEXT_NONE;
         if (quoting == QUOTING_WITHOUT_MESSAGES) {
                 about->next_steps = s->unquoted_next_steps;
                 occasion->message = occasion->excerpt = TEXT_NONE;
@@ -225,11 +237,9 @@ static void quotations_remove(const Subject *s, Delivery *d, About *about, Quoti
         about->is_restricted =
                 d->message != MESSAGE_CLAIMED; /* A claim's webhook may need the customer's ID to close a task. */
         about->occasion = (Occasion){ .author = occasion->author,
-                                      .back_at = occasion->back_at,
-                                      .substitute = occasion->substitute,
                                       .attempts = occasion->attempts,
-                                      .missed_call = occasion->missed_call,
-                                      .missed_work = occasion->missed_work };
+                                      .own_work = occasion->own_work,
+                                      .follow_up_work = occasion->follow_up_work };
         about->next_steps = about->handover = TEXT_NONE;
         if (!about->response)
                 return;
@@ -306,9 +316,7 @@ Delivery *outbox_prepare(const Txn *tx, const Subject *s, const Case *c, const D
         d->detail = d->receipt = TEXT_NONE;
         d->merged_notes =
                 row->merged_notes.data ? grapheme_clean(memory, row->merged_notes, MERGED_NOTES_BYTES) : TEXT_NONE;
-        about->cover = row->instead_of.data
-                               ? recipient_message_cover_reason(tx, row, row->instead_of, tx->now) ?: COVER_DAY_OFF
-                               : COVER_NONE;
+        about->cover = cover_reason(tx, row);
         const Quoting quoting = c ? recipient_quoting(tx, s, c, row) : QUOTING_ALL;
         if (quoting != QUOTING_ALL)
                 quotations_remove(s, d, about, quoting);

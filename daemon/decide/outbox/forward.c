@@ -4,6 +4,7 @@
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
 #include "outbox/recipient.h"
+#include "outbox/replaced.h"
 #include "outbox/reviewer.h"
 #include "outbox/state.h"
 #include "store/grouping.h"
@@ -41,12 +42,12 @@ static int copy_enqueue_unless_duplicate(Txn *tx, Delivery *copy)
         return outbox_entry_release(tx, dropped, HOLD_UNASKED) ?: outbox_postpone(tx, dropped, at);
 }
 
-/* Queues the decision's copies. Somebody who takes over a role gets no copy about their own action. */
+/* Queues the decision's copies. Nobody gets a copy about their own action. */
 static int copies_enqueue(Txn *tx, const Delivery *row, const Addressing *decision)
 {
         EventRow *cause = NULL;
         const bool is_of_action =
-                decision->has_role_moved && message_has(row->message, KIND_SHOWS_NOTE) && !delivery_is_of_step(row);
+                row->case_number > 0 && message_has(row->message, KIND_SHOWS_NOTE) && !delivery_is_of_step(row);
         int count = 0;
         if (is_of_action) {
                 count = store_events_after(tx->store, row->case_number, row->sequence - 1, 1, tx->arena, &cause);
@@ -90,10 +91,16 @@ static int decision_apply(Txn *tx, const Subject *s, Delivery *row, const Addres
 
 int outbox_readdress(Txn *tx, Subject *s, Delivery *row, WallTime at)
 {
-        const int r = row->message == MESSAGE_REVIEW ? review_forward_if_reviewer_changed(tx, s, row) : 0;
+        int r = row->message == MESSAGE_REVIEW ? review_forward_if_reviewer_changed(tx, s, row) : 0;
         if (r != 0)
                 return r;
-        const Addressing decision = recipient_decide(tx, s, row, at);
+
+        Addressing decision = recipient_decide(tx, s, row, at);
+        r = decision.handling == HANDLING_SEND ? delivery_is_replaced_in_case(tx, s, row) : 0;
+        if (r < 0)
+                return r;
+        if (r > 0)
+                decision = (Addressing){ HANDLING_DROP, TEXT(DETAIL_REPLACED) };
         return decision_apply(tx, s, row, &decision);
 }
 
@@ -157,7 +164,7 @@ int outbox_follow_case(Txn *tx, const Subject *s, const CaseOutcome *outcome)
                 int r = 0;
                 if (outbox_is_in_flight(tx, row->row))
                         continue;
-                if (delivery_is_to_former_owner(row)) {
+                if (delivery_is_to_former_owner(row) || delivery_is_open_help_request(&now.c, row)) {
                         const char *reason = recipient_drop_reason(tx, &now.c, row);
                         r = reason ? outbox_drop(tx, row, text_from(reason)) : 0;
                 } else if (outcome->drops_queued && !outlasts_contact(row->message) && !is_of_follow_up(row->message)) {

@@ -1,4 +1,5 @@
 /* operators.c - queues notices for the people who run the service. They concern no case. */
+#include "config/operators.h"
 #include "case/delivery_key.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
@@ -22,6 +23,8 @@ static int notice_enqueue(const Txn *tx, Text operator_id, Text text)
 int outbox_notify_operators(Txn *tx, Text text)
 {
         const TextList operators = recipient_operators(tx);
+        if (!recipient_any_is_reachable(tx, tx->config->operators, tx->config->operator_count))
+                text = arena_join(tx->arena, text, TEXT("\n\n" OPERATORS_FALLBACK_NOTE));
         for (size_t i = 0; i < operators.count; i++) {
                 const int r = notice_enqueue(tx, operators.texts[i], text);
                 if (r < 0)

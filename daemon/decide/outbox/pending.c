@@ -45,7 +45,12 @@ WallTime recipient_available_at(const Txn *tx, const Delivery *row, const Policy
         bool is_asked_for = delivery_is_receipt(row) || row->changes.data; /* a change makes no sound */
         if (!reader || is_asked_for || delivery_is_any_time(row, policy))
                 return t;
-        return hours_next_open(&reader->hours, reader->zone, t);
+
+        /* A message for somebody who stays away is passed on now, and then waits for the substitute's hours. */
+        const WallTime at_work = hours_next_open(&reader->hours, reader->zone, t);
+        const AbsenceList absences = session_absences(tx->session);
+        const bool stays_away = wall_before(at_work, absence_back_at(absences, reader->id, t));
+        return stays_away && delivery_asks_for_work(row) ? t : at_work;
 }
 
 bool outbox_is_same_host(const Txn *tx, const Delivery *a, const Delivery *b)

@@ -65,14 +65,19 @@ static bool is_waiting_update(const Txn *tx, const Delivery *other, const Delive
 {
         if (other->message != row->message || !text_equal(other->recipient, row->recipient))
                 return false;
+        if (row->message == MESSAGE_NOTE && delivery_grouped_event_count(other) == 0)
+                return false;
         return other->state == DELIVERY_PENDING && !outbox_is_in_flight(tx, other->row);
 }
 
 /* An update about a further or changed response replaces one that has not left yet, and reports its responses too. There
- * is at most one such update, but it may wait on several channels. */
+ * is at most one such update, but it may wait on several channels. The same goes for a grouped note with the customer's
+ * messages. */
 static int queue_merge(Txn *tx, Delivery *row)
 {
-        if (row->message != MESSAGE_JOINED && !is_postscript(row->message))
+        const bool is_grouped_note = delivery_grouped_event_count(row) > 0;
+        const bool is_update = row->message == MESSAGE_JOINED || is_postscript(row->message);
+        if (!is_update && !is_grouped_note)
                 return 0;
 
         const DeliveryFilter filter = { .case_number = row->case_number, .limit = MERGE_ROWS_MAX };
@@ -86,7 +91,10 @@ static int queue_merge(Txn *tx, Delivery *row)
                 Delivery *other = &others[i];
                 if (!is_waiting_update(tx, other, row))
                         continue;
-                unreported = delivery_further_response_count(other);
+                if (is_grouped_note)
+                        delivery_add_grouped_events(row, other);
+                else
+                        unreported = delivery_further_response_count(other);
                 delivery_end(other, DELIVERY_DROPPED, tx->now);
                 const int r = store_delivery_save(tx->store, other);
                 if (r < 0)

@@ -16,22 +16,26 @@
 #include "case/delivery_key.h"
 #include "case/overdue.h"
 #include "case/substitute.h"
-#include "outbox/alert_failure.h"
+#include "case/work.h"
+#include "config/operators.h"
 #include "outbox/customer.h"
 #include "outbox/lists.h"
+#include "outbox/obsolete.h"
 #include "outbox/outbox.h"
 #include "roster/person_label.h"
 #include "store/cases.h"
 #include "store/outbox.h"
+#include "txn/history.h"
 
 /* ---- 1. Is it still true and needed? ----------------------------------------------------------------------------- */
 
-static const char *follow_up_drop_reason(const Txn *tx, const FollowUp *work, const Delivery *row)
+static const char *follow_up_drop_reason(const Txn *tx, const Case *c, const Delivery *row)
 {
-        if (!work)
+        const FollowUp *work = delivery_follow_up(c, row);
+        if (!work || !follow_up_is_open(c, work))
                 return "the work is done";
-        if (delivery_is_of_cover(row) && !absence_at(session_absences(tx->session), work->who, tx->now))
-                return "the assignee is back";
+        if (delivery_is_of_cover(row))
+                return NULL;
         if (row->message == MESSAGE_RESOLUTION_DUE && work->asked > 0)
                 return "the deadline has passed";
         const bool says_overdue = row->message == MESSAGE_COMMITMENT_DUE || row->message == MESSAGE_UNRESOLVED;
@@ -39,43 +43,30 @@ static const char *follow_up_drop_reason(const Txn *tx, const FollowUp *work, co
                                                                                       : NULL;
 }
 
-/* Returns whether a later alert shows the response that this update is about, which makes the update redundant. */
-static bool update_is_covered_by_later_alert(const Case *c, const Delivery *row)
-{
-        if (c->state != CASE_OPEN || row->epoch == c->epoch)
-                return false;
-        return !wall_is_set(c->told_at) || wall_before(row->due_at, c->told_at) ||
-               !text_equal(row->recipient, c->owner);
-}
-
-static const char *case_drop_reason(const Txn *tx, const Case *c, const Delivery *row)
+static const char *case_drop_reason(const Case *c, const Delivery *row)
 {
         const Message kind = row->message;
-        if (is_postscript(kind))
-                return update_is_covered_by_later_alert(c, row) ? "covered by a later alert" : NULL;
-        if (kind == MESSAGE_OUTCOME_QUESTIONED && delivery_follow_up_number(row) > 0 &&
-            !follow_up_find(c->follow_ups, delivery_follow_up_number(row)))
-                return "the outcome has been checked";
-        if ((kind == MESSAGE_HANDED_OVER && c->state != CASE_CONTACTED) ||
-            (kind == MESSAGE_SHIFT && c->state != CASE_OPEN))
-                return "the case was closed or reopened";
-        if (kind == MESSAGE_WIN_UNDONE ? text_is(c->outcome, outcome_text(OUTCOME_RECOVERED))
-                                       : delivery_is_win(tx, row) && !text_equal(row->note, c->outcome))
-                return "the outcome has changed";
-        const bool is_retry = row->attempts > 0 || delivery_is_held_up_by_outage(row);
-        if (case_is_lost(c) ? kind == MESSAGE_LOSS_UNDONE : kind == MESSAGE_LOST && is_retry)
-                return "the outcome has changed"; /* A retry must not follow its own correction. */
-        if (kind == MESSAGE_ALERT_FAILED && alert_failure_notice_is_redundant(tx, row))
-                return "the alert was delivered, or would arrive no later than this notification";
         if (delivery_is_to_former_owner(row))
                 return text_equal(c->owner, row->recipient) ? "the case was reassigned back to the recipient" : NULL;
         if (outlasts_contact(kind))
+                return NULL;
+        if (delivery_is_open_help_request(c, row))
                 return NULL;
         if (row->epoch != c->epoch)
                 return "the case was reassigned or reopened";
         const bool is_request = delivery_is_help_request(row) && c->state == CASE_CONTACTED;
         const bool needs_open_case = kind != MESSAGE_CONTACTED && kind != MESSAGE_CLOSED && !is_request;
         return needs_open_case && c->state != CASE_OPEN ? "the customer was reached or the case was closed" : NULL;
+}
+
+/* Returns whether this is a substitute's notice of work that they no longer cover. */
+static bool cover_has_ended(const Txn *tx, const Case *c, const Delivery *row)
+{
+        const FollowUp *f = delivery_is_of_cover(row) && row->instead_of.data ? delivery_work(c, row) : NULL;
+        if (!f)
+                return false;
+        const Staff staff = txn_staff(tx);
+        return work_of(c, f, &staff, tx->arena).cover == COVER_NONE;
 }
 
 const char *recipient_drop_reason(const Txn *tx, const Case *c, const Delivery *row)
@@ -86,11 +77,16 @@ const char *recipient_drop_reason(const Txn *tx, const Case *c, const Delivery *
                 return customer_message_is_obsolete(tx, c, row) ? "the case has changed" : NULL;
         if (case_is_forgotten(c) && row->sequence < c->sequence)
                 return "the customer's data was erased";
+        if (cover_has_ended(tx, c, row))
+                return "the assignee is back";
         if (row->changes.data)
                 return outbox_edit_is_obsolete(tx, c, row) ? "replaced by a later edit" : NULL;
+        const char *reason = obsolete_reason(tx, c, row);
+        if (reason)
+                return reason;
         if (is_of_follow_up(row->message) && row->message != MESSAGE_COMMITMENT_SETTLED)
-                return follow_up_drop_reason(tx, delivery_follow_up(c, row), row);
-        return case_drop_reason(tx, c, row);
+                return follow_up_drop_reason(tx, c, row);
+        return case_drop_reason(c, row);
 }
 
 /* A delivery has ended if it was dropped while it was being sent, or if its case has made it obsolete. */
@@ -127,13 +123,13 @@ static const KindRule RULES[MESSAGE_MAX] = {
         [MESSAGE_SHIFT]              = { HANDLING_DROP, HANDLING_SEND },
         [MESSAGE_DID_YOU_MEET]       = { HANDLING_DROP, HANDLING_WAIT },
         [MESSAGE_HOW_IT_ENDED]       = { HANDLING_FORWARD, HANDLING_WAIT },
+        [MESSAGE_COMMITMENT_SETTLED] = { HANDLING_SEND, HANDLING_FORWARD },
         [MESSAGE_HANDED_OVER]        = { HAND_OVER },
         [MESSAGE_APPOINTMENT]        = { HAND_OVER },
         [MESSAGE_COMMITMENT]         = { HAND_OVER },
         [MESSAGE_CLAIMED]            = { NEWS },
         [MESSAGE_CONTACTED]          = { NEWS },
         [MESSAGE_CLOSED]             = { NEWS },
-        [MESSAGE_COMMITMENT_SETTLED] = { NEWS },
         [MESSAGE_REMINDER]           = { WORK },
         [MESSAGE_ALERT_FAILED]       = { WORK },
         [MESSAGE_HELP_NEEDED]        = { WORK },
@@ -164,16 +160,24 @@ static bool is_for_superior(RecipientKind why)
         return why == RECIPIENT_MANAGER || why == RECIPIENT_DIRECTOR || why == RECIPIENT_CATCH_ALL;
 }
 
-Party responsible_party(Txn *tx, const Subject *s, const FollowUp *work)
+/* A closed case stays with an owner who has left, but messages about it go to their successor. */
+static Party case_owner_or_successor(Txn *tx, const Subject *s)
 {
-        bool is_owners = !work || work->kind == FOLLOW_UP_OUTCOME || work->kind == FOLLOW_UP_RESOLUTION;
-        if (work && work->kind == FOLLOW_UP_REPLY) {
-                const Staff staff = txn_staff(tx);
-                is_owners = reply_is_owners_work(&staff, roster_party(staff.roster, s->c.owner, tx->now), work);
-        }
-        const Party party = roster_owner(&tx->config->roster,
-                                         is_owners || owner_is_gone(tx, work->who) ? s->c.owner : work->who, tx->now);
-        return party_is_somebody(party) ? party : owner_successor(tx, s);
+        const Party owner = roster_owner(&tx->config->roster, s->c.owner, tx->now);
+        return party_is_somebody(owner) ? owner : owner_successor(tx, s);
+}
+
+static Party item_assignee(Txn *tx, const Case *c, const FollowUp *f)
+{
+        const Staff staff = txn_staff(tx);
+        return work_of(c, f, &staff, tx->arena).assignee;
+}
+
+/* Returns the assignee of the work that the message is about. */
+static Party message_assignee(Txn *tx, const Subject *s, const Delivery *row)
+{
+        const FollowUp *f = delivery_follow_up(&s->c, row);
+        return f ? item_assignee(tx, &s->c, f) : case_owner_or_successor(tx, s);
 }
 
 /* Returns whom the message's escalation step names today, except those for whom the case still has that step
@@ -193,9 +197,46 @@ static StepList step_recipients(const LadderScene *scene, const Case *c, const D
         return found;
 }
 
-static bool is_about_leavers_case(const Txn *tx, const Case *c, const Delivery *row)
+/* Whom a message is for. */
+typedef enum Role {
+        ROLE_NONE, /* the person whom it names */
+        ROLE_ASSIGNEE,
+        ROLE_CATCH_ALL,
+        ROLE_OF_STEP,  /* whom its escalation step names */
+        ROLE_SUPERIOR, /* the first above the assignee */
+} Role;
+
+/* A leaver's closed cases remain their manager's. */
+static bool stays_with_superior(const Txn *tx, const Case *c, const Delivery *row)
 {
         return !is_of_follow_up(row->message) && owner_is_gone(tx, c->owner);
+}
+
+/* Returns the request for help that the message is about, or the one that has replaced it; otherwise NULL. */
+static const FollowUp *open_help_request(const Case *c, const Delivery *row)
+{
+        if (!delivery_is_help_request(row))
+                return NULL;
+        for (const FollowUp *f = c->follow_ups.items; f < c->follow_ups.items + c->follow_ups.count; f++)
+                if (f->kind == FOLLOW_UP_HELP && f->number >= row->sequence)
+                        return f;
+        return NULL;
+}
+
+static Role message_role(const Txn *tx, const Case *c, const Delivery *row, bool is_employed)
+{
+        if (RULES[row->message].if_role_moved == HANDLING_SEND)
+                return ROLE_NONE;
+        if (row->message == MESSAGE_TOO_OLD)
+                return ROLE_CATCH_ALL;
+        if (delivery_is_to_assignee(row) || open_help_request(c, row))
+                return ROLE_ASSIGNEE;
+
+        if (is_employed && (!is_for_superior(row->why) || stays_with_superior(tx, c, row)))
+                return ROLE_NONE;
+        if (delivery_is_of_step(row))
+                return ROLE_OF_STEP;
+        return is_for_superior(row->why) ? ROLE_SUPERIOR : ROLE_NONE;
 }
 
 /* Returns the ID of the owner's manager or director, if the message is for exactly that role; otherwise absent. */
@@ -208,41 +249,44 @@ static Text addressed_superior(const Delivery *row, Party owner)
         return TEXT_NONE;
 }
 
-/* Returns whether the role that the message is for has passed from `meant` to others, and if so sets *ret to them.
- * Returns false for a message that is for `meant` personally. */
+/* scene->owner is the assignee or, for ROLE_CATCH_ALL, the catch-all. */
+static StepList role_holders(const LadderScene *scene, const Case *c, const Delivery *row, Role role, Arena *arena)
+{
+        if (role == ROLE_OF_STEP)
+                return step_recipients(scene, c, row, arena);
+        if (role == ROLE_SUPERIOR)
+                return ladder_tell_above(scene, row->message, arena);
+
+        const StepList holders = ladder_tell_owner(scene, row->message, arena);
+        for (size_t i = 0; i < holders.count; i++)
+                holders.items[i].why = row->why;
+        return holders;
+}
+
+/* Returns whether the role that the message is for has passed from `meant` to others, and if so sets *ret to them. */
 static bool role_has_moved(Txn *tx, const Subject *s, const Delivery *row, Text meant, StepList *ret)
 {
-        if (RULES[row->message].if_role_moved == HANDLING_SEND)
-                return false;
-        const FollowUp *request =
-                row->message == MESSAGE_HELP_NEEDED ? follow_up_find(s->c.follow_ups, row->sequence) : NULL;
         const bool is_employed = roster_person(&tx->config->roster, meant, tx->now);
-        const bool is_own = delivery_is_to_assignee(row) || row->message == MESSAGE_TOO_OLD;
-        /* A leaver's closed cases remain their manager's, and a request for help stays with the person who was asked. */
-        const bool is_help_request = request && request->kind == FOLLOW_UP_HELP;
-        const bool is_named = !is_for_superior(row->why) || is_about_leavers_case(tx, &s->c, row) || is_help_request;
-        if (!is_own && (is_employed ? is_named : !delivery_is_of_step(row) && !is_for_superior(row->why)))
+        const Role role = message_role(tx, &s->c, row, is_employed);
+        if (role == ROLE_NONE)
                 return false;
 
         LadderScene scene = s->scene;
         scene.now = tx->now;
-        scene.owner = row->message == MESSAGE_TOO_OLD ? scene.catch_all
-                                                      : responsible_party(tx, s, delivery_follow_up(&s->c, row));
-        const Text holder = is_own ? party_id(scene.owner) : addressed_superior(row, scene.owner);
-        if (is_employed && party_includes(roster_party(scene.roster, holder, tx->now), meant))
+        scene.owner = role == ROLE_CATCH_ALL ? scene.catch_all : message_assignee(tx, s, row);
+        const FollowUp *request = open_help_request(&s->c, row);
+        if (request)
+                scene.owner = item_assignee(tx, &s->c, request);
+        const bool is_for_owner = role == ROLE_ASSIGNEE || role == ROLE_CATCH_ALL;
+        const Text usual_holder = is_for_owner ? party_id(scene.owner) : addressed_superior(row, scene.owner);
+        if (is_employed && party_includes(roster_party(scene.roster, usual_holder, tx->now), meant))
                 return false;
-        if (is_own)
-                *ret = ladder_tell_owner(&scene, row->message, tx->arena);
-        else if (delivery_is_of_step(row))
-                *ret = step_recipients(&scene, &s->c, row, tx->arena);
-        else
-                *ret = ladder_tell_above(&scene, row->message, tx->arena);
-        bool has_moved = true;
-        for (size_t i = 0; i < ret->count; i++) {
-                has_moved &= !text_equal(ret->items[i].recipient, meant);
-                ret->items[i].why = is_own ? row->why : ret->items[i].why;
-        }
-        return has_moved;
+
+        *ret = role_holders(&scene, &s->c, row, role, tx->arena);
+        for (size_t i = 0; i < ret->count; i++)
+                if (text_equal(ret->items[i].recipient, meant))
+                        return false;
+        return true;
 }
 
 /* ---- 2. ... or substitutes for that person? ---------------------------------------------------------------------- */
@@ -276,13 +320,10 @@ static bool message_failed_on_all_channels(const Txn *tx, const Delivery *row, T
                 return false;
         if (row->state != DELIVERY_FAILED && !row->instead_of.data)
                 return false;
-        Delivery theirs = *row, *rows;
-        bool has_state[DELIVERY_STATE_MAX] = { false };
-        theirs.recipient = person;
-        const int count = store_deliveries(tx->store, &(DeliveryFilter){ row->case_number }, tx->arena, &rows);
-        for (int i = 0; i < count; i++)
-                has_state[rows[i].state] |= delivery_is_same_notification(&rows[i], &theirs);
-        return has_state[DELIVERY_FAILED] && !has_state[DELIVERY_PENDING] && !has_state[DELIVERY_ACCEPTED];
+        MessageStates theirs;
+        if (history_message_states(tx, row, person, &theirs) < 0)
+                return false;
+        return theirs.has[DELIVERY_FAILED] && !theirs.has[DELIVERY_PENDING] && !theirs.has[DELIVERY_ACCEPTED];
 }
 
 CoverWhy recipient_message_cover_reason(const Txn *tx, const Delivery *row, Text person, WallTime at)
@@ -299,7 +340,8 @@ Party recipient_substitute(Txn *tx, const Delivery *row, Text person, Text exclu
         const Person *known = roster_person_last(staff.roster, person, tx->now) ?: roster_named(staff.roster, person);
         const Party missing = { known ?: &(Person){ .id = person } };
         for (;;) { /* each round rules out one person */
-                const Substitute substitute = substitute_find(&staff, missing, COVERING_NEW_WORK, excluded, tx->arena);
+                const Substitute substitute =
+                        substitute_find(&staff, missing, COVERING_CURRENT_WORK, excluded, tx->arena);
                 const Party found = substitute.why == COVER_NONE ? missing : substitute.party;
                 if (!found.person || recipient_message_cover_reason(tx, row, found.person->id, at) != COVER_UNREACHABLE)
                         return found;
@@ -320,10 +362,26 @@ static StepList reachable_members_steps(Txn *tx, Party party, WallTime at)
 
 static bool is_operator(const Txn *tx, Text person)
 {
-        return text_is_among(person, tx->config->operators, tx->config->operator_count);
+        const TextList named = operators_named(tx->config, tx->arena);
+        return text_is_among(person, named.texts, named.count);
 }
 
-TextList recipient_operators(Txn *tx)
+static bool has_working_channel(const void *tx, const Person *person)
+{
+        return outbox_first_channel(tx, &(Delivery){ .recipient = person->id, .message = MESSAGE_OPERATOR }) != NULL;
+}
+
+bool recipient_any_is_reachable(const Txn *tx, const Text *ids, size_t count)
+{
+        for (size_t i = 0; i < count; i++) {
+                const Person *person = roster_person(&tx->config->roster, ids[i], tx->now);
+                if (person && has_working_channel(tx, person))
+                        return true;
+        }
+        return false;
+}
+
+static TextList operators_with_substitutes(Txn *tx)
 {
         const Staff staff = txn_staff(tx);
         TextList all = staff_with_delegates(&staff, tx->config->operators, tx->config->operator_count, tx->arena);
@@ -343,21 +401,38 @@ TextList recipient_operators(Txn *tx)
         return all;
 }
 
-static Handling absence_handling(Txn *tx, const Subject *s, const Delivery *row)
+TextList recipient_operators(Txn *tx)
+{
+        const TextList all = operators_with_substitutes(tx);
+        if (recipient_any_is_reachable(tx, all.texts, all.count))
+                return all;
+        const Staff staff = txn_staff(tx);
+        const TextList others =
+                operators_fallback(tx->config, (Reachability){ has_working_channel, tx }, tx->now, tx->arena);
+        return staff_with_delegates(&staff, others.texts, others.count, tx->arena);
+}
+
+/* A request to do an item goes to whoever acts on it, and so waits if the item does. */
+static Handling absence_handling(Txn *tx, const Subject *s, const Delivery *row, CoverWhy cover, WallTime at)
 {
         if (delivery_is_to_former_owner(row))
                 return HANDLING_WAIT;
-        /* An appointment that fell within the absence was the substitute's, who alone knows its result. */
-        const FollowUp *call = row->message == MESSAGE_DID_YOU_MEET ? delivery_follow_up(&s->c, row) : NULL;
-        if (call && call->is_appointment && absence_at(session_absences(tx->session), call->who, call->due_at))
-                return HANDLING_FORWARD;
-        return RULES[row->message].if_away;
+        if (cover == COVER_AWAY && row->message == MESSAGE_HANDED_OVER) /* A substitute is told of each item instead. */
+                return HANDLING_WAIT;
+        const FollowUp *f = delivery_follow_up(&s->c, row);
+        if (cover != COVER_AWAY || !f || !delivery_asks_for_work(row))
+                return RULES[row->message].if_away;
+
+        Staff staff = txn_staff(tx);
+        staff.now = at;
+        const Work work = work_of(&s->c, f, &staff, tx->arena);
+        return work_waits_for_assignee(&work, &staff) ? HANDLING_WAIT : HANDLING_FORWARD;
 }
 
 /* Returns how to handle a message whose recipient cannot get it, for the reason `cover`. */
 static Handling cover_handling(Txn *tx, const Subject *s, const Delivery *row, CoverWhy cover, WallTime at)
 {
-        const Handling if_away = absence_handling(tx, s, row);
+        const Handling if_away = absence_handling(tx, s, row, cover, at);
         if (row->message == MESSAGE_OPERATOR && cover != COVER_AWAY) /* A delegate already has their own copy. */
                 return is_operator(tx, row->recipient) ? HANDLING_FORWARD : HANDLING_DROP;
         if (cover == COVER_LEFT) /* Any role of theirs has been forwarded already. */
@@ -431,10 +506,11 @@ static Text cover_explanation_text(const Txn *tx, Text person, CoverWhy cover)
 /* Returns the delegate who has to answer the customer's message because the owner has a day off, or NULL. */
 static const Person *reply_delegate(Txn *tx, const Subject *s, WallTime at)
 {
-        const FollowUp *reply = follow_up_last(s->c.follow_ups, FOLLOW_UP_REPLY);
+        const Staff staff = txn_staff(tx);
+        const Work *reply = work_find(case_work(&s->c, &staff, tx->arena), WORK_REPLY);
         if (!reply || recipient_cover_reason(tx, s->c.owner, at) != COVER_NONE)
                 return NULL;
-        const Person *responsible = responsible_party(tx, s, reply).person;
+        const Person *responsible = reply->assignee.person;
         if (!responsible || text_equal(responsible->id, s->c.owner))
                 return NULL;
         return recipient_cover_reason(tx, responsible->id, at) == COVER_NONE ? responsible : NULL;
@@ -451,11 +527,24 @@ DayOffCover recipient_day_off_cover(Txn *tx, const Subject *s, const Delivery *r
         Delivery original = *row;
         LadderScene scene = s->scene;
         original.recipient = meant;
-        scene.owner = responsible_party(tx, s, delivery_follow_up(&s->c, row));
+        scene.owner = message_assignee(tx, s, row);
         const DayOffCover cover = ladder_day_off_cover(&scene, &original, at);
         return cover.delegate && recipient_message_cover_reason(tx, row, cover.delegate->id, cover.at) == COVER_NONE
                        ? cover
                        : (DayOffCover){ .at = WALL_NEVER };
+}
+
+/* Returns the person who acts for a group if the message asks for its covered item, and otherwise `meant`. The
+ * substitute of a group need not be that of its member. */
+static Text first_choice(Txn *tx, const Subject *s, const Delivery *row, Text meant, WallTime at)
+{
+        const FollowUp *f = subject_case(s) && delivery_asks_for_work(row) ? delivery_work(&s->c, row) : NULL;
+        if (!f)
+                return meant;
+        Staff staff = txn_staff(tx);
+        staff.now = at;
+        const Work work = work_of(&s->c, f, &staff, tx->arena);
+        return work.assignee.group && work.acting.person ? work.acting.person->id : meant;
 }
 
 /* Addresses the message to the substitute of `meant`. If there is none, it goes to the absent person anyway. */
@@ -468,10 +557,9 @@ static Addressing addressing_for_substitute(Txn *tx, const Subject *s, const Del
         if (handling != HANDLING_FORWARD)
                 return (Addressing){ handling };
         /* Nobody gets an escalation about their own work. */
-        const Text excluded = subject_case(s) && !delivery_is_to_assignee(row)
-                                      ? party_id(responsible_party(tx, s, delivery_follow_up(&s->c, row)))
-                                      : TEXT_NONE;
-        const Party substitute = recipient_substitute(tx, row, meant, excluded, at);
+        const Text excluded =
+                subject_case(s) && !delivery_is_to_assignee(row) ? party_id(message_assignee(tx, s, row)) : TEXT_NONE;
+        const Party substitute = recipient_substitute(tx, row, first_choice(tx, s, row, meant, at), excluded, at);
         StepList readers = steps_without(reachable_members_steps(tx, substitute, at), excluded);
         for (size_t i = 0; row->message == MESSAGE_OPERATOR && i < tx->config->operator_count; i++)
                 readers = steps_without(readers, tx->config->operators[i]);
@@ -538,12 +626,25 @@ static Addressing addressing_for_successors(Txn *tx, const Subject *s, const Del
         return decision;
 }
 
+bool recipient_work_is_covered(Txn *tx, const Subject *s, const Delivery *row, Text person, WallTime at)
+{
+        const FollowUp *f = subject_case(s) && delivery_asks_for_work(row) ? delivery_work(&s->c, row) : NULL;
+        if (!f)
+                return false;
+        Staff staff = txn_staff(tx);
+        staff.now = at;
+        const Work work = work_of(&s->c, f, &staff, tx->arena);
+        return work.cover == COVER_AWAY && text_equal(party_id(work.assignee), person);
+}
+
 /* Addresses a message that is still for `meant`. It goes to their delegate on a day off, to a substitute while they
  * cannot get it, and otherwise to them. */
 static Addressing addressing_for_person(Txn *tx, const Subject *s, const Delivery *row, Text meant, WallTime at)
 {
         const DayOffCover day_off = recipient_day_off_cover(tx, s, row, meant, at);
-        const CoverWhy cover = day_off.delegate ? COVER_DAY_OFF : recipient_message_cover_reason(tx, row, meant, at);
+        CoverWhy cover = day_off.delegate ? COVER_DAY_OFF : recipient_message_cover_reason(tx, row, meant, at);
+        if (cover == COVER_NONE && recipient_work_is_covered(tx, s, row, meant, at))
+                cover = COVER_AWAY;
         Step reader = { .recipient = meant, .why = row->why };
         Addressing decision;
 
@@ -606,18 +707,20 @@ static Quoting quoting_allowed_for_reader(const Txn *tx, const Subject *s, const
                 return QUOTING_ALL;
 
         /* A recipient whom the configuration names may read everything, and so may one whose own reply or task the
-         * message is about. A substitute does not inherit this right. */
+         * message is about. A substitute does not inherit this right. A step for the director may reach a manager's
+         * manager, whom nobody has named, so the access rules decide. */
         const bool is_step =
                 delivery_step(row) >= 0 || (delivery_is_computed_line(row) && !is_of_follow_up(row->message));
         const bool is_own_task = is_of_follow_up(row->message) && row->why == RECIPIENT_PERSON;
-        if ((is_step || is_own_task) && !row->instead_of.data)
+        const bool is_named = is_step && row->why != RECIPIENT_DIRECTOR;
+        if ((is_named || is_own_task) && !row->instead_of.data)
                 return QUOTING_ALL;
         if (row->why == RECIPIENT_INFORM || row->message == MESSAGE_ANSWER)
                 return QUOTING_ALL;
         Subject now = *s;
         Txn reading = *tx;
         now.c = *c;
-        subject_scene(&reading, &now, responsible_party(&reading, &now, NULL));
+        subject_scene(&reading, &now, case_owner_or_successor(&reading, &now));
         const RecipientKind role = access_role(&now, row->recipient);
         if (role != RECIPIENT_INFORM &&
             (role != RECIPIENT_DELEGATE || (row->instead_of.data && delivery_is_to_assignee(row))))

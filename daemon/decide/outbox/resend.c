@@ -23,7 +23,7 @@ int resend_enqueue(Txn *tx, Delivery *row)
         if (r < 0)
                 return r;
         if (r > 0)
-                return outbox_drop(tx, row, TEXT("replaced by a later notification"));
+                return outbox_drop(tx, row, TEXT(DETAIL_REPLACED));
 
         delivery_allow_grouping(row);
         r = outbox_requeue(tx, row);

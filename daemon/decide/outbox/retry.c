@@ -74,14 +74,24 @@ int outbox_retry(Session *session, int64_t delivery, WallTime now)
         return cluster_end(&tx, r);
 }
 
-static int row_is_obsolete(Txn *tx, const Delivery *pending, bool *ret)
+/* Returns 1 if the failed message is not worth sending again, 0 if it is, or a negative errno. A replaced one is dropped,
+ * or it would count as failed again as soon as its replacement was dropped. */
+static int needless_message_settle(Txn *tx, Delivery *failed)
 {
-        int r = delivery_has_ended(tx, pending, ret);
-        if (r < 0 || *ret)
+        Delivery pending = *failed;
+        pending.state = DELIVERY_PENDING;
+        bool has_ended;
+        int r = delivery_has_ended(tx, &pending, &has_ended);
+        if (r < 0)
                 return r;
-        r = delivery_is_replaced(tx, pending);
-        *ret = r > 0;
-        return MIN_OF(r, 0);
+        if (has_ended)
+                return 1;
+
+        r = delivery_is_replaced(tx, failed);
+        if (r <= 0 || failed->message == MESSAGE_LIST)
+                return r;
+        r = outbox_drop(tx, failed, TEXT(DETAIL_REPLACED));
+        return r < 0 ? r : 1;
 }
 
 /* Queues one page of failed deliveries again, and only one channel's copy of each message. Copies on later pages
@@ -101,16 +111,15 @@ static int page_requeue(Txn *tx, Text only_channel, Delivery *rows, int count, R
                 bool skips = !channel;
                 for (int j = 0; j < i; j++)
                         skips |= rows[j].state == DELIVERY_PENDING && delivery_is_same_notification(&rows[j], &pending);
-                if (!skips)
-                        r = row_is_obsolete(tx, &pending, &skips);
-                counts->skipped += skips;
-                if (r < 0 || skips)
+                r = skips ? 1 : needless_message_settle(tx, &rows[i]);
+                counts->skipped += r > 0;
+                if (r != 0)
                         continue;
                 channels_probe_now(tx->channels, channel->name);
                 r = outbox_requeue(tx, &rows[i]);
                 counts->queued += rows[i].state == DELIVERY_PENDING;
         }
-        return r;
+        return MIN_OF(r, 0);
 }
 
 int outbox_retry_failed(Session *session, Text channel, WallTime now, RetryCounts *ret)

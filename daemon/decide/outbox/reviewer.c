@@ -147,6 +147,20 @@ int review_forward_if_reviewer_changed(Txn *tx, Subject *s, Delivery *row)
         return r < 0 ? r : 1;
 }
 
+int review_request_again(Txn *tx, Subject *s, int64_t number)
+{
+        int r = subject_link_review(tx, s);
+        if (r < 0)
+                return r;
+        Delivery request = review_request_make(tx, s, number, tx->now);
+        RequestHistory history;
+        r = request_history_load(tx, &request, &history);
+        if (r < 0 || history.pending) /* A waiting request is worded when it leaves. */
+                return r;
+        request.epoch = history.next_epoch;
+        return outbox_enqueue(tx, s, NULL, &request);
+}
+
 /* ---- unopened reviews -------------------------------------------------------------------------------------------- */
 
 static int recent_reviews_without_case_load(Txn *tx, ReviewRow **ret)

@@ -20,7 +20,8 @@
 #include "store/file.h"
 #include "store/meta.h"
 
-static const char META_KEY[] = "last_backup", FAILURE_KEY[] = "backup_failure";
+static const char META_KEY[] = "last_backup", FAILURE_KEY[] = "backup_failure",
+                  FIRST_START_KEY[] = "backup_awaited_since";
 #define OVERDUE_AFTER span_times(SPAN_DAY, 2)
 
 struct Backup {
@@ -44,6 +45,23 @@ struct Backup {
 
 /* ---- the last one ----------------------------------------------------------------------------------------------- */
 
+/* The time is stored, so that restarts do not postpone the report of a backup that never runs. If that fails, the next
+ * start tries again. */
+static WallTime first_start_load_or_store(Store *store, Arena *arena)
+{
+        const WallTime now = clock_wall();
+        WallTime stored = WALL_NEVER;
+        if (store_meta_integer(store, FIRST_START_KEY, arena, &stored.us) < 0)
+                return now;
+        if (wall_before(stored, now))
+                return stored;
+        int r = store_begin(store);
+        if (r >= 0)
+                r = store_meta_set(store, FIRST_START_KEY, arena_textf(arena, "%lld", (long long)now.us));
+        (void)!store_end(store, r);
+        return now;
+}
+
 void maintenance_load(Maintenance *m, Store *store)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1024);
@@ -54,6 +72,8 @@ void maintenance_load(Maintenance *m, Store *store)
                 (void)snprintf(last.file, sizeof(last.file), TEXT_F, TEXT_ARG(row));
         m->last_backup = last;
         m->started_at = clock_mono();
+        if (!wall_is_set(last.at) && !store_is_shared(store))
+                m->first_started_at = first_start_load_or_store(store, arena);
         if (store_meta_get(store, FAILURE_KEY, arena, &row) >= 0 && row.data)
                 (void)snprintf(m->backup_failure, sizeof(m->backup_failure), TEXT_F, TEXT_ARG(row));
 }
@@ -348,11 +368,14 @@ Text backup_trouble(const Maintenance *m)
                 return TEXT_NONE;
         if (m->backup_failure[0])
                 return text_from(m->backup_failure);
-        const bool has_stopped = config->backup.every.us == 0 &&
-                                 text_starts(text_from(m->last_backup.file), config->backup.directory) &&
-                                 wall_since(clock_wall(), m->last_backup.at).us > OVERDUE_AFTER.us &&
-                                 mono_before(mono_add(m->started_at, SPAN_HOUR), clock_mono()); /* the timer catches up */
-        return has_stopped ? TEXT("no backup for two days; check closedloopd-backup.timer") : TEXT_NONE;
+        const bool timer_may_catch_up = !mono_before(mono_add(m->started_at, SPAN_HOUR), clock_mono());
+        if (config->backup.every.us > 0 || timer_may_catch_up)
+                return TEXT_NONE;
+        const bool has_backup = wall_is_set(m->last_backup.at);
+        if (wall_since(clock_wall(), has_backup ? m->last_backup.at : m->first_started_at).us <= OVERDUE_AFTER.us)
+                return TEXT_NONE;
+        return has_backup ? TEXT("no backup for two days; check closedloopd-backup.timer")
+                          : TEXT("no backup has been made yet; enable closedloopd-backup.timer, or set backup.every");
 }
 
 double backup_age(const Maintenance *m, WallTime now)

@@ -57,7 +57,7 @@ void batch_reconfigure(Batch *batch, const Config *config)
 bool batch_has_moved(const Batch *batch)
 {
         return batch->move_count > 0 || batch->tallies.count > 0 || batch->scores.count > 0 ||
-               batch->scores.version_count > 0 || batch->published > 0;
+               batch->scores.version_count > 0 || batch->scores.ids.len > 0 || batch->published > 0;
 }
 
 bool batch_is_empty(const Batch *batch)
@@ -135,7 +135,7 @@ const char *duty_text(Duty duty)
         static const char *const texts[DUTY_MAX] = {
                 [DUTY_MAILBOX] = "mailbox",           [DUTY_TELEGRAM] = "telegram", [DUTY_EVENTS] = "events",
                 [DUTY_DEAD_LETTERS] = "dead-letters", [DUTY_ABSENCES] = "absences", [DUTY_AUDIT] = "audit",
-                [DUTY_POLLS] = "polls",
+                [DUTY_POLLS] = "polls",               [DUTY_WEBHOOKS] = "webhooks",
         };
         must(duty < DUTY_MAX);
         return texts[duty];

@@ -42,6 +42,14 @@ CallProgress call_progress(const Case *c, WallTime now)
         return progress;
 }
 
+WallTime call_retry_starts_at(const Case *c)
+{
+        const bool waits = wall_is_set(c->apart_until) && !wall_before(c->last_attempt_at, c->submitted_at);
+        if (!waits)
+                return WALL_NONE;
+        return wall_is_set(c->retry_at) ? c->retry_at : wall_later(c->apart_until, c->paused_until);
+}
+
 WallTime call_due_at(const Case *c)
 {
         return wall_is_set(c->agreed_at) ? case_call_by(c) : c->window_ends_at;

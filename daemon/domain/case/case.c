@@ -6,6 +6,7 @@
 #include "case/measure.h"
 #include "case/resolution_history.h"
 #include "case/time_limits.h"
+#include "case/work.h"
 #include "case_tbl.h"
 #include "values/customer_id.h"
 
@@ -911,7 +912,7 @@ static void unread_note_update(CaseWork *w)
         const CaseEvent *e = w->event;
         const bool is_note = e->kind == EVENT_NOTE || e->kind == EVENT_PREFER || e->kind == EVENT_REJECT ||
                              (e->kind == EVENT_ASSIGN && !text_is(e->by, AUTHOR_ROSTER));
-        if (e->engine < 3 || e->kind == EVENT_UNDO)
+        if (e->engine < 3 || e->kind == EVENT_UNDO || (e->kind == EVENT_NOTE && e->checks > 0))
                 return;
         if (w->next.state == CASE_CLOSED || text_equal(e->by, w->next.owner))
                 w->next.unread_note = 0;

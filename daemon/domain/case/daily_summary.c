@@ -24,6 +24,16 @@ SummarySection daily_summary_section(const Delivery *entry)
         return delivery_is_of_step(entry) ? SUMMARY_UNREACHED : SECTIONS[entry->message];
 }
 
+SummarySection daily_summary_section_of_kind(Message message)
+{
+        return SECTIONS[message];
+}
+
+bool daily_summary_is_reminder(const Delivery *entry)
+{
+        return delivery_is_of_step(entry) || entry->message == MESSAGE_WINDOW_MISSED || is_of_follow_up(entry->message);
+}
+
 static bool is_a_day_or_longer(Delay interval)
 {
         return delay_nominal(interval).us >= SPAN_DAY.us;
@@ -46,7 +56,7 @@ static bool is_daily_work_repeat(const Delivery *d, const Case *c, const Policy 
 {
         const FollowUp *work = follow_up_find(c->follow_ups, delivery_follow_up_number(d));
         return work && work->asked > 1 && !delivery_is_of_cover(d) &&
-               is_a_day_or_longer(overdue_interval(policy, work->kind));
+               is_a_day_or_longer(overdue_interval(policy, work));
 }
 
 static bool case_message_kind_goes_to_summary(const Delivery *d, const Case *c, const Policy *policy)
@@ -75,19 +85,6 @@ ListKind daily_summary_list_kind(const Delivery *d, const Person *reader, const 
         if (!c || !policy || c->is_drill)
                 return kind;
         return case_message_kind_goes_to_summary(d, c, policy) ? LIST_OF_SUMMARY : kind;
-}
-
-Message overdue_work_message_kind(const FollowUp *work)
-{
-        return work ? overdue_message_kind(work->kind) : MESSAGE_WINDOW_MISSED;
-}
-
-bool work_or_first_contact_is_overdue(const Case *c, const FollowUp *work, WallTime now)
-{
-        if (work)
-                return overdue_applies(work->kind) && !wall_before(now, work->due_at);
-        /* Like other work and like the escalation steps, a call counts from the instant at which it is due. */
-        return case_is_overdue(c, (WallTime){ now.us + 1 });
 }
 
 bool daily_summary_is_correction(const Case *c, WallTime recorded_at)

@@ -50,9 +50,9 @@ DeliveryKey delivery_key_of_leaver(int64_t last_day)
         return (DeliveryKey){ -MESSAGE_HANDED_ON, (int32_t)last_day };
 }
 
-DeliveryKey delivery_key_of_summary_line(int64_t day, const FollowUp *follow_up)
+DeliveryKey delivery_key_of_summary_line(int64_t day, int32_t follow_up_number)
 {
-        return (DeliveryKey){ RUNG_OF_SUMMARIES - (int32_t)day, follow_up ? follow_up->number : 0 };
+        return (DeliveryKey){ RUNG_OF_SUMMARIES - (int32_t)day, follow_up_number };
 }
 
 DeliveryKey delivery_key_for_customer(Message message, int32_t sequence, const FollowUp *appointment, bool is_repeat)

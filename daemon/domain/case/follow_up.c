@@ -2,6 +2,7 @@
 
 #include "case/overdue.h"
 #include "case/resolution_deadline.h"
+#include "case/work.h"
 
 enum {
         DAYS_UNTIL_OUTCOME = 2 /* working days after the contact */
@@ -28,20 +29,27 @@ static WallTime in_their_hours(Party party, WallTime t)
         return hours_next_open(party_hours(party), party_zone(party), t);
 }
 
-/* Whoever has the case by then says how it ended. */
-static Party keeper_of(const LadderScene *scene, const FollowUp *f)
+/* Returns the assignee, with the working hours of whoever acts for them. A request is addressed to the assignee, and
+ * finds the substitute when it leaves; but it must not wait for the working days of somebody who is away. */
+static Party keeper_of(const LadderScene *scene, const Case *c, const FollowUp *f, Arena *arena)
 {
-        if (f->kind == FOLLOW_UP_OUTCOME || f->kind == FOLLOW_UP_RESOLUTION)
-                return scene->owner;
-        Party keeper = roster_party(scene->roster, f->who, scene->now);
-        return roster_can_tell(scene->roster, keeper, scene->now) ? keeper : scene->owner;
+        const Staff staff = ladder_staff(scene);
+        const Work work = work_of(c, f, &staff, arena);
+        if (work.cover != COVER_AWAY || !work.assignee.person)
+                return work.assignee;
+
+        Person *covered = arena_new_of(arena, Person);
+        *covered = *work.assignee.person;
+        covered->hours = *party_hours(work.acting);
+        covered->zone = party_zone(work.acting);
+        return (Party){ covered };
 }
 
 void follow_up_call(const LadderScene *scene, const Case *c, Text who, WallTime at, Arena *arena, CaseEvent *event)
 {
         FollowUp f = { .number = c->sequence + 1, .kind = FOLLOW_UP_CALL, .who = who, .due_at = at };
         f.is_appointment = event->kind == EVENT_APPOINTMENT;
-        f.next_at = in_their_hours(keeper_of(scene, &f), wall_add(at, CALL_TAKES));
+        f.next_at = in_their_hours(keeper_of(scene, c, &f, arena), wall_add(at, CALL_TAKES));
         for (size_t i = 0; i < c->follow_ups.count; i++) /* it takes the place of the one before */
                 if (c->follow_ups.items[i].kind == FOLLOW_UP_CALL &&
                     (f.is_appointment || !event->keeps_appointment || !c->follow_ups.items[i].is_appointment))
@@ -83,11 +91,11 @@ static FollowUp commitment_schedule(const LadderScene *scene, Party keeper, Foll
         return overdue_schedule(&theirs, f);
 }
 
-void follow_up_reschedule(const LadderScene *scene, const FollowUp *f, Arena *arena, CaseEvent *event)
+void follow_up_reschedule(const LadderScene *scene, const Case *c, const FollowUp *f, Arena *arena, CaseEvent *event)
 {
         FollowUp moved = *f;
         moved.due_at = event->due_at;
-        follow_up_add(event, commitment_schedule(scene, keeper_of(scene, f), moved), arena);
+        follow_up_add(event, commitment_schedule(scene, keeper_of(scene, c, f, arena), moved), arena);
 }
 
 void follow_up_end(const FollowUp *f, Arena *arena, CaseEvent *event)
@@ -132,7 +140,7 @@ void follow_up_move(const LadderScene *scene, const FollowUp *f, Party keeper, A
                 moved.next_at = in_their_hours(keeper, wall_add(wall_later(f->due_at, scene->now), CALL_TAKES));
         else if (f->kind == FOLLOW_UP_COMMITMENT && wall_before(scene->now, f->due_at))
                 moved = overdue_schedule(&theirs, moved);
-        StepList tells = ladder_tell_owner(&theirs, follow_up_message(f), arena);
+        StepList tells = ladder_tell_owner(&theirs, follow_up_rules(f)->announcement, arena);
         for (size_t i = 0; i < event->steps.count && event->kind == EVENT_ASSIGN; i++) /* the hand-over lists it */
                 if (is_owner_alert(event->steps.items[i].message, event->steps.items[i].why))
                         tells = steps_without(tells, event->steps.items[i].recipient);
@@ -155,16 +163,13 @@ static StepList without_notified_owner(StepList tells, const CaseEvent *event)
 static void follow_up_ask(const LadderScene *scene, const Case *c, FollowUp f, Arena *arena, CaseEvent *event)
 {
         LadderScene theirs = *scene;
-        const Staff staff = ladder_staff(scene);
-        if (f.kind == FOLLOW_UP_REPLY && reply_is_owners_work(&staff, roster_party(scene->roster, c->owner, scene->now), &f))
-                f.who = c->owner; /* who is back */
-        theirs.owner = keeper_of(scene, &f);
-        if (overdue_applies(f.kind)) {
+        theirs.owner = keeper_of(scene, c, &f, arena);
+        if (overdue_applies(&f)) {
                 const StepList tells = overdue_notify(&theirs, &f, arena);
                 tell(event, c, f.kind == FOLLOW_UP_RESOLUTION ? without_notified_owner(tells, event) : tells, &f, arena);
         } else {
-                Message message = f.kind == FOLLOW_UP_CALL ? MESSAGE_DID_YOU_MEET : MESSAGE_HOW_IT_ENDED;
-                tell(event, c, ladder_tell_owner(&theirs, message, arena), &f, arena);
+                if (follow_up_is_open(c, &f))
+                        tell(event, c, ladder_tell_owner(&theirs, follow_up_rules(&f)->reminder, arena), &f, arena);
                 f.next_at = WALL_NONE;
         }
         follow_up_add(event, f, arena);
@@ -199,11 +204,11 @@ static WallTime next_limit(const LadderScene *scene, const Case *c, const Follow
 {
         CaseEvent trial = { 0 };
         if (f->kind == FOLLOW_UP_CALL)
-                return in_their_hours(keeper_of(scene, f), wall_add(wall_later(f->due_at, scene->now), CALL_TAKES));
+                return in_their_hours(keeper_of(scene, c, f, arena), wall_add(wall_later(f->due_at, scene->now), CALL_TAKES));
         if (f->kind == FOLLOW_UP_OUTCOME || f->kind == FOLLOW_UP_HELP)
                 return hours_add_days(party_hours(scene->owner), party_zone(scene->owner), scene->now, DAYS_UNTIL_OUTCOME);
         if (f->kind == FOLLOW_UP_COMMITMENT && wall_before(scene->now, f->due_at))
-                return commitment_schedule(scene, keeper_of(scene, f), *f).next_at;
+                return commitment_schedule(scene, keeper_of(scene, c, f, arena), *f).next_at;
         follow_up_ask(scene, c, *f, arena, &trial);
         return trial.follow_ups.count > 0 ? trial.follow_ups.items[0].next_at : f->next_at;
 }

@@ -1,3 +1,4 @@
+#include "case/call_progress.h"
 #include "case/daily_summary.h"
 #include "case/delivery.h"
 #include "case/delivery_key.h"
@@ -170,7 +171,9 @@ static void plan_above(Plan *p, RecipientKind from, Step step)
         if (from == RECIPIENT_MANAGER && plan_id(p, roster_manager(scene->roster, scene->owner, scene->now), step))
                 return;
         step.why = RECIPIENT_DIRECTOR;
-        if (from != RECIPIENT_CATCH_ALL && plan_id(p, party_director(scene->owner), step))
+        const Text director = from == RECIPIENT_DIRECTOR ? roster_director(scene->roster, scene->owner, scene->now)
+                                                         : party_director(scene->owner);
+        if (from != RECIPIENT_CATCH_ALL && plan_id(p, director, step))
                 return;
         step.why = RECIPIENT_CATCH_ALL;
         (void)plan_party(p, scene->catch_all, step, false);
@@ -415,6 +418,13 @@ bool step_is_about_the_owner(const Step *s)
         return s->message != MESSAGE_ALERT && (s->why != RECIPIENT_OWNER || s->message == MESSAGE_HELP_TOLD);
 }
 
+/* Returns whether the step asks the owner for the call, without reporting it as overdue. */
+static bool step_asks_owner_to_call(const Step *s)
+{
+        const bool is_request = s->message == MESSAGE_ALERT || s->message == MESSAGE_REMINDER || s->message == MESSAGE_JOINED;
+        return is_request && !step_is_about_the_owner(s);
+}
+
 static void steps_give_notice(const LadderScene *scene, StepList *list, WallTime told_at)
 {
         WallTime notice = ladder_delay_from(scene, scene->policy->least_notice, told_at);
@@ -559,7 +569,8 @@ static WallTime step_limit(const LadderScene *scene, const Case *c, const Step *
         WallTime t = wall_later(ladder_delay_from(scene, rung->after, scene->submitted_at), scene->now);
         if (s->message == MESSAGE_ALERT && s->occurrence == 0)
                 return c->cover.why == COVER_BUDGET ? hours_next_open(hours, zone, wall_add(t, SPAN_DAY)) : t;
-        if (step_is_about_the_owner(s) || t.us == scene->now.us)
+        const bool may_wait_for_retry = c->attempts > 0 && !step_asks_owner_to_call(s);
+        if (step_is_about_the_owner(s) || may_wait_for_retry || t.us == scene->now.us)
                 t = wall_later(t, ladder_delay_from(scene, scene->policy->least_notice, hours_next_open(hours, zone, scene->now)));
         if (s->message == MESSAGE_REMINDER && follow_up_last(c->follow_ups, FOLLOW_UP_CALL))
                 t = wall_later(t, scene->window_ends_at);
@@ -632,7 +643,8 @@ static bool is_outdated(const LadderScene *scene, const Step *s)
                 return true;
         if (s->why != RECIPIENT_MANAGER && s->why != RECIPIENT_DIRECTOR)
                 return false;
-        const Text id = s->why == RECIPIENT_MANAGER ? roster_manager(scene->roster, scene->owner, scene->now) : party_director(scene->owner);
+        const Text id = s->why == RECIPIENT_MANAGER ? roster_manager(scene->roster, scene->owner, scene->now)
+                                                    : roster_director(scene->roster, scene->owner, scene->now);
         return !text_equal(id, s->recipient) && !group_has(roster_group(scene->roster, id), s->recipient);
 }
 
@@ -724,6 +736,66 @@ StepList ladder_refit(const LadderScene *scene, const Case *c, AlertState alert,
         return list;
 }
 
+/* ---- the start of a retry ---------------------------------------------------------------------------------------- */
+
+static WallTime retry_notice_end(const LadderScene *scene, WallTime starts_at)
+{
+        const WallTime at_work = hours_next_open(party_hours(scene->owner), party_zone(scene->owner), starts_at);
+        return ladder_delay_from(scene, scene->policy->least_notice, at_work);
+}
+
+/* Returns whether a step is due that would leave the owner no time for the retry, because both have waited for the end
+ * of the same pause. Only attempt.at_most attempts pause the escalation, which bounds the delay (guarantee L5). */
+static bool retry_collides_with_step(const LadderScene *scene, const Case *c, StepList steps)
+{
+        const WallTime starts_at = call_retry_starts_at(c);
+        if (!wall_is_set(starts_at) || starts_at.us != c->paused_until.us)
+                return false;
+        if (call_progress(c, scene->now).stage == CALL_APPOINTMENT_UNRECORDED) /* Its result is awaited, not a retry. */
+                return false;
+
+        const WallTime notice_end = retry_notice_end(scene, starts_at);
+        for (const Step *s = steps.items; s < steps.items + steps.count; s++) {
+                if (step_asks_owner_to_call(s) || wall_before(scene->now, s->due_at))
+                        continue;
+                const bool has_waited_for_pause = !wall_before(reader_time(scene, s, starts_at), s->due_at);
+                if (has_waited_for_pause && wall_before(s->due_at, notice_end))
+                        return true;
+        }
+        return false;
+}
+
+static bool steps_may_leave(const LadderScene *scene, const Case *c, const CaseEvent *due)
+{
+        if (due->alert != ALERT_ACCEPTED || scene->holds)
+                return false;
+        return !silence_find(scene->silences, scene->roster, c, scene->now);
+}
+
+void ladder_remind_of_retry(const LadderScene *scene, const Case *c, Arena *arena, CaseEvent *due)
+{
+        if (!steps_may_leave(scene, c, due))
+                return;
+
+        const bool delays_steps = c->attempts <= scene->policy->attempts_max;
+        for (Step *s = due->steps.items; s < due->steps.items + due->steps.count; s++)
+                if (delays_steps && s->message != MESSAGE_ALERT && !step_asks_owner_to_call(s))
+                        step_not_before(scene, s, retry_notice_end(scene, scene->now));
+        steps_settle(scene, &due->steps);
+
+        /* Whoever gets another message about the case now needs no reminder. */
+        StepList reminders = ladder_tell_owner(scene, MESSAGE_REMINDER, arena);
+        for (const Step *s = due->steps.items; s < due->steps.items + due->steps.count; s++)
+                if (!wall_before(scene->now, s->due_at))
+                        reminders = steps_without(reminders, s->recipient);
+        for (size_t i = 0; i < due->tells.count; i++)
+                if (due->tells.items[i].message == MESSAGE_DID_YOU_MEET)
+                        reminders = steps_without(reminders, due->tells.items[i].recipient);
+        steps_append(&due->tells, reminders, arena);
+}
+
+/* ---- the clock --------------------------------------------------------------------------------------------------- */
+
 CaseEvent ladder_due(const LadderScene *scene, const Case *c, AlertState alert, WallTime told_at, Arena *arena)
 {
         CaseEvent event = {
@@ -738,6 +810,8 @@ CaseEvent ladder_due(const LadderScene *scene, const Case *c, AlertState alert, 
                 .told_at = told_at,
         };
         follow_ups_ask(scene, c, arena, &event);
+        if (retry_collides_with_step(scene, c, event.steps))
+                ladder_remind_of_retry(scene, c, arena, &event);
         return event;
 }
 

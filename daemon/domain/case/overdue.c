@@ -1,37 +1,22 @@
 #include "case/overdue.h"
 
 #include "case/substitute.h"
+#include "case/work.h"
 
 enum {
         RESOLUTION_REMINDER_HOURS = 8 /* The reminder comes at most this many working hours before the deadline. */
 };
 
-typedef struct WorkMessages {
-        Message reminder, overdue;
-        int interval_days; /* The repeat interval in working days, unless the policy sets one. */
-} WorkMessages;
-
-static const WorkMessages MESSAGES[FOLLOW_UP_KIND_MAX] = {
-        [FOLLOW_UP_COMMITMENT] = { MESSAGE_COMMITMENT, MESSAGE_COMMITMENT_DUE, 1 },
-        [FOLLOW_UP_RESOLUTION] = { MESSAGE_RESOLUTION_DUE, MESSAGE_UNRESOLVED, 2 },
-        [FOLLOW_UP_REPLY] = { MESSAGE_UNANSWERED, MESSAGE_UNANSWERED, 1 },
-};
-
-bool overdue_applies(FollowUpKind kind)
+bool overdue_applies(const FollowUp *work)
 {
-        return MESSAGES[kind].interval_days > 0;
+        return follow_up_rules(work)->repeat_days > 0;
 }
 
-Message overdue_message_kind(FollowUpKind kind)
+Delay overdue_interval(const Policy *policy, const FollowUp *work)
 {
-        return MESSAGES[kind].overdue;
-}
-
-Delay overdue_interval(const Policy *policy, FollowUpKind kind)
-{
-        if (kind == FOLLOW_UP_RESOLUTION && policy->has_resolution)
+        if (work->kind == FOLLOW_UP_RESOLUTION && policy->has_resolution)
                 return policy->resolve_repeat;
-        return (Delay){ DELAY_WORKING_DAYS, .days = MESSAGES[kind].interval_days };
+        return (Delay){ DELAY_WORKING_DAYS, .days = follow_up_rules(work)->repeat_days };
 }
 
 static WallTime sending_time(const LadderScene *scene, WallTime decided_at)
@@ -86,22 +71,6 @@ FollowUp reply_follow_up_new(const LadderScene *scene, const Case *c, int32_t nu
         return reminder_schedule(scene, work, work.due_at);
 }
 
-bool reply_is_owners_work(const Staff *staff, Party owner, const FollowUp *reply)
-{
-        const Person *p = owner.person;
-        const bool is_day_off_cover = p && p->covered_weekdays != 0 && text_equal(reply->who, p->delegate);
-        if (is_day_off_cover && staff_is_free(staff, roster_party(staff->roster, reply->who, staff->now)))
-                return false;
-        return staff_is_free(staff, owner);
-}
-
-bool reply_has_returned(const Staff *staff, const Case *c, const FollowUp *reply)
-{
-        const Party owner = roster_party(staff->roster, c->owner, staff->now);
-        return party_is_somebody(owner) && !text_equal(reply->who, party_id(owner)) &&
-               reply_is_owners_work(staff, owner, reply);
-}
-
 /* ---- after the due time ------------------------------------------------------------------------------------------ */
 
 /* Returns whether the assignee already has the same message on that day, less than one interval ago. An escalation
@@ -109,8 +78,9 @@ bool reply_has_returned(const Staff *staff, const Case *c, const FollowUp *reply
 static bool same_message_was_sent_that_day(const LadderScene *scene, const FollowUp *work, WallTime sent_at)
 {
         const Zone *zone = party_zone(scene->owner);
-        const Delay interval = overdue_interval(scene->policy, work->kind);
-        const bool is_same_message = work->asked > 0 || MESSAGES[work->kind].reminder == MESSAGES[work->kind].overdue;
+        const Delay interval = overdue_interval(scene->policy, work);
+        const bool is_same_message =
+                work->asked > 0 || follow_up_rules(work)->reminder == follow_up_rules(work)->overdue;
         return is_same_message && wall_is_set(work->notified_at) &&
                zone_day(zone, work->notified_at) == zone_day(zone, sent_at) &&
                wall_before(sent_at, ladder_delay_from(scene, interval, work->notified_at));
@@ -132,7 +102,7 @@ static StepList assignee_notice_plan(const LadderScene *scene, FollowUp *work, A
         }
         work->asked++;
         work->notified_at = sent_at;
-        return ladder_tell_owner(scene, MESSAGES[work->kind].overdue, arena);
+        return ladder_tell_owner(scene, follow_up_rules(work)->overdue, arena);
 }
 
 /* Returns whether the manager is off duty and would get the next repeat on the same day as this message, which can
@@ -149,9 +119,9 @@ static bool is_superseded_by_repeat(const LadderScene *scene, const Step *messag
 static StepList manager_add_and_schedule_repeat(const LadderScene *scene, FollowUp *work, StepList messages,
                                                 Arena *arena)
 {
-        const StepList managers = ladder_tell_above(scene, MESSAGES[work->kind].overdue, arena);
+        const StepList managers = ladder_tell_above(scene, follow_up_rules(work)->overdue, arena);
         work->next_at =
-                ladder_delay_from(scene, overdue_interval(scene->policy, work->kind), sending_time(scene, scene->now));
+                ladder_delay_from(scene, overdue_interval(scene->policy, work), sending_time(scene, scene->now));
         if (manager_is_delegate(scene, arena))
                 messages.count = 0;
         for (size_t i = 0; i < managers.count; i++) {
@@ -170,7 +140,7 @@ StepList overdue_notify(const LadderScene *scene, FollowUp *work, Arena *arena)
                 work->next_at = work->due_at;
                 /* In a reply follow-up from release 0.5.0, `asked` holds the number of escalation steps. */
                 work->asked = 0;
-                return ladder_tell_owner(scene, MESSAGES[work->kind].reminder, arena);
+                return ladder_tell_owner(scene, follow_up_rules(work)->reminder, arena);
         }
 
         /* notified_at may be from a clock that was ahead. */

@@ -6,6 +6,8 @@ static CoverWhy absence_or_departure(const Staff *staff, Party party, Covering c
                 return COVER_NONE;
         if (!roster_has(staff->roster, party_id(party), staff->now))
                 return COVER_LEFT;
+        if (covering == COVERING_CURRENT_WORK && party.person)
+                return absence_until_return(staff->absences, party.person->id, staff->now) ? COVER_AWAY : COVER_NONE;
         const bool is_away = covering == COVERING_NEW_WORK ? !staff_is_free(staff, party) : staff_is_away(staff, party);
         return is_away ? COVER_AWAY : COVER_NONE;
 }

@@ -13,9 +13,14 @@ double score_fraction(double value, double scale_min, double scale_max)
         return fraction > 1e-9 ? MIN_OF(fraction, 1.0) : 0;
 }
 
+int score_bucket(double fraction)
+{
+        return (int)(10 * fraction + 0.5);
+}
+
 void score_add_fraction(ScoreHistogram *h, double fraction, int times)
 {
-        h->buckets[(int)(10 * fraction + 0.5)] += times;
+        h->buckets[score_bucket(fraction)] += times;
         h->sum += times * fraction;
         h->squares += times * fraction * fraction;
 }

@@ -29,6 +29,8 @@ Text call_wording_line(const Facts *entry, Arena *arena)
         const CallStage stage = call_progress(c, now).stage;
         if (stage == CALL_STAGE_MAX || stage == CALL_APPOINTMENT_AHEAD)
                 return TEXT_NONE;
+        if (stage == CALL_NOT_TRIED && entry->occasion.attempts.has_owner_note)
+                return text_from(phrase(reader->language, PHRASE("only a note is recorded")));
         if (stage == CALL_NOT_TRIED)
                 return text_from(phrase(reader->language, PHRASE("not tried")));
         Text attempt = wording_attempt_author(arena, entry, wording_attempt(arena, reader, now, c));

@@ -80,7 +80,16 @@ static Text work_text(const Facts *entry, const FollowUp *work, Text due, Text w
         return phrase_with(arena, entry->language, words, { "time", due }, { "what", what });
 }
 
-/* Says why the assignee had no chance to do the work; absent if they had one. A NULL work is the first contact. */
+/* Returns the context of a follow-up, or with NULL that of the case's own item. */
+static WorkContext work_context(const Facts *entry, const FollowUp *work)
+{
+        const Occasion *o = &entry->occasion;
+        if (!work || !o->follow_up_work)
+                return o->own_work;
+        return o->follow_up_work[work - entry->c->follow_ups.items];
+}
+
+/* Says why the assignee had no chance to do the work; absent if they had one. */
 static Text miss_text(const Facts *entry, const FollowUp *work, Arena *arena)
 {
         static const char *const WORDS[] = {
@@ -88,15 +97,32 @@ static Text miss_text(const Facts *entry, const FollowUp *work, Arena *arena)
                 [MISS_AWAY] = PHRASE("was away then"),
                 [MISS_DAY_OFF] = PHRASE("had a day off"),
                 [MISS_ALERT_DELAYED] = PHRASE("the alert did not arrive in time"),
+                [MISS_NO_WORKING_TIME] = PHRASE("too little working time so far"),
         };
-        const Occasion *o = &entry->occasion;
-        if (!o->missed_work)
-                return TEXT_NONE;
-        const MissContext context = work ? o->missed_work[work - entry->c->follow_ups.items] : o->missed_call;
+        const MissContext context = work_context(entry, work).miss;
         if (context.reason == MISS_UNEXPLAINED)
                 return TEXT_NONE;
         const Text former = context.former.data ? grapheme_isolate(arena, context.former) : TEXT_NONE;
         return phrase_with(arena, entry->language, WORDS[context.reason], { "who", former });
+}
+
+/* Names the assignee. During an absence it adds their substitute, and when they are back. */
+static Text assignee_text(const Facts *entry, const FollowUp *work, Text name, Arena *arena)
+{
+        const Language *language = entry->language;
+        const WorkContext context = work_context(entry, work);
+        const bool has_date = wall_is_set(context.back_at);
+        if (context.substitute.data && has_date)
+                return phrase_with(arena, language, PHRASE("%name%, covering for %who% until %time%"),
+                                   { "name", context.substitute }, { "who", name },
+                                   { "time", time_text(entry, context.back_at, DAY_NAMED, arena) });
+        if (context.substitute.data)
+                return phrase_with(arena, language, PHRASE("%name%, covering for %who%"),
+                                   { "name", context.substitute }, { "who", name });
+        if (has_date)
+                return phrase_with(arena, language, PHRASE("%who%, back %time%"), { "who", name },
+                                   { "time", time_text(entry, context.back_at, DAY_NAMED_AT, arena) });
+        return name;
 }
 
 /* Lists the case's other overdue work and open commitments. Each item names its assignee if that differs from the
@@ -109,32 +135,21 @@ static Text other_work_text(const Facts *entry, const Roster *roster, Arena *are
         size_t count = 0;
         for (size_t i = 0; i < c->follow_ups.count && count <= OTHER_WORK_MAX; i++) {
                 const FollowUp *work = &c->follow_ups.items[i];
-                if (work == entry->follow_up ||
-                    !(work->kind == FOLLOW_UP_COMMITMENT || work_or_first_contact_is_overdue(c, work, entry->now)))
+                const bool is_listed = work->kind == FOLLOW_UP_COMMITMENT || work_context(entry, work).is_overdue;
+                if (work == entry->follow_up || !is_listed)
                         continue;
                 Text text = work_text(entry, work, time_text(entry, work->due_at, DAY_NAMED_AT, arena),
                                       outside_name(arena, work->what, WORK_CHARACTERS), arena);
                 const Party who =
                         roster_party(roster, work->kind == FOLLOW_UP_RESOLUTION ? c->owner : work->who, entry->now);
                 if (party_is_somebody(who) && !text_equal(party_id(who), is_task ? entry->follow_up->who : c->owner))
-                        text = arena_join(arena, text, TEXT(" ("), party_name(who), TEXT(")"));
+                        text = arena_join(arena, text, TEXT(" ("), assignee_text(entry, work, party_name(who), arena),
+                                          TEXT(")"));
                 text = wording_join((Text[]){ text, miss_text(entry, work, arena) }, 2, arena);
                 parts[count] = count < OTHER_WORK_MAX ? text : TEXT("…");
                 count++;
         }
         return count > 0 ? wording_join(parts, count, arena) : TEXT_NONE;
-}
-
-static Text assignee_text(const Facts *entry, Text name, Arena *arena)
-{
-        const Occasion *o = &entry->occasion;
-        if (!wall_is_set(o->back_at))
-                return name;
-        return phrase_with(
-                arena, entry->language,
-                o->substitute.data ? PHRASE("%name%, covering for %who% until %time%") : PHRASE("%who%, back %time%"),
-                { "name", o->substitute }, { "who", name },
-                { "time", time_text(entry, o->back_at, o->substitute.data ? DAY_NAMED : DAY_NAMED_AT, arena) });
 }
 
 static Text state_text(const Facts *entry, const Text *values, Arena *arena)
@@ -171,7 +186,7 @@ static Text details_text(const Facts *entry, SummarySection section, const Roste
         const bool is_in_note = note.data && assignee.data && memmem(note.data, note.len, assignee.data, assignee.len);
         const Text reach = values[values[WORDING_PHONE].data ? WORDING_PHONE : WORDING_EMAIL];
         const Text severity = section == SUMMARY_SETTLED ? TEXT_NONE : values[WORDING_SEVERE];
-        const Text who = is_own || is_in_note ? TEXT_NONE : assignee_text(entry, assignee, arena);
+        const Text who = is_own || is_in_note ? TEXT_NONE : assignee_text(entry, entry->follow_up, assignee, arena);
         const Text state = state_text(entry, values, arena);
         const Text progress = section == SUMMARY_UNREACHED ? call_wording_line(entry, arena) : TEXT_NONE;
         const bool shows_other_work = section < SUMMARY_TOO_OLD && !entry->is_restricted;

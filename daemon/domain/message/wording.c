@@ -306,6 +306,8 @@ static Wording template_apply(const Facts *facts, const Mustache *template, bool
         const bool customer_speaks_first = facts->has_full_layout && facts->occasion.is_from_customer;
         if (facts->next_steps.data && !customer_speaks_first)
                 page.first = arena_join(arena, page.first, page.first.data ? TEXT("\n") : TEXT(""), facts->next_steps);
+        if (facts->occasion.latest_note.data)
+                page.first = arena_join(arena, page.first, page.first.data ? TEXT("\n") : TEXT(""), facts->occasion.latest_note);
         wording_values(facts, arena, page.values);
         const FactTable table = layout_values(facts, arena, page.values);
         if (is_custom && page.values[WORDING_TO_ACT].data)
@@ -413,6 +415,7 @@ Text wording_line(const Facts *facts, const Mustache *template, Arena *arena)
                                        : TEXT_NONE,
                                values[WORDING_LINKED],
                                line_next_steps(facts, title, values[WORDING_DUE_AT], arena),
+                               facts->occasion.latest_note,
                                facts->cover };
         Buffer b = buffer_in(arena);
         buffer_put(&b, title);

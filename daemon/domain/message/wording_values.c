@@ -3,6 +3,7 @@
 #include "message/call_wording.h"
 #include "message/layout.h"
 #include "roster/people.h"
+#include "rules/guest.h"
 #include "text/grapheme.h"
 #include "text/localize.h"
 #include "text/outside.h"
@@ -226,7 +227,7 @@ static void call_progress_put(Values *v, CallProgress progress)
         const Reader reader = { v->facts->reader_zone, v->language, v->facts->dates_past };
         v->texts[WORDING_APPOINTMENT_RESULT] = call_wording_appointment(v->c, &reader, v->facts->now, v->arena);
         flag_put(v, WORDING_DEADLINE_MET, progress.is_deadline_met);
-        flag_put(v, WORDING_NOT_TRIED, progress.stage == CALL_NOT_TRIED);
+        flag_put(v, WORDING_NOT_TRIED, progress.stage == CALL_NOT_TRIED && !v->facts->occasion.attempts.has_owner_note);
         flag_put(v, WORDING_NOT_REACHED, progress.stage == CALL_NOT_REACHED);
         flag_put(v, WORDING_NO_RESULT, progress.stage == CALL_APPOINTMENT_UNRECORDED);
         flag_put(v, WORDING_CANCELLED, progress.stage == CALL_APPOINTMENT_CANCELLED);
@@ -440,6 +441,8 @@ static void customer_put(Values *v)
         Text id = v->c ? v->c->customer : field_text(v, FIELD_CUSTOMER);
         if (v->facts->is_shared)
                 name = id = TEXT_NONE;
+        if (text_starts(id, TEXT(GUEST_ID_PREFIX))) /* It means nothing to a rep. */
+                id = TEXT_NONE;
         if (!id_is_plain(id))
                 id = outside_name(v->arena, id, SHORT_CHARACTERS);
         if (v->c && v->c->unit.data)
@@ -624,15 +627,29 @@ static void history_put(Values *v)
         v->texts[WORDING_HISTORY] = history;
 }
 
-Text wording_linked(Arena *arena, const Reader *reader, WallTime now, const Linked *linked)
+static const char *linked_phrase(const Linked *linked, const Case *c, Text reader_id)
 {
-        static const char *const WORDS[2][2] = {
-                { PHRASE("%who% is due to call someone else at this company (#%number%)."),
-                  PHRASE("%who% contacted someone else at this company %time% (#%number%).") },
-                { PHRASE("%who% is also due to call this customer (#%number%). Agree who will make the call."),
-                  PHRASE("%who% contacted this customer %time% (#%number%).") },
-        };
-        return phrase_with(arena, reader->language, WORDS[linked->is_same_customer][wall_is_set(linked->reached_at)],
+        const bool is_readers = text_equal(linked->owner, reader_id);
+        const bool was_contacted = wall_is_set(linked->reached_at);
+        if (!linked->is_same_customer && was_contacted)
+                return is_readers ? PHRASE("You contacted someone else at this company %time% (#%number%).")
+                                  : PHRASE("%who% contacted someone else at this company %time% (#%number%).");
+        if (!linked->is_same_customer)
+                return is_readers ? PHRASE("You also have case #%number% for someone else at this company.")
+                                  : PHRASE("%who% is due to call someone else at this company (#%number%).");
+        if (was_contacted)
+                return is_readers ? PHRASE("You contacted this customer %time% (#%number%).")
+                                  : PHRASE("%who% contacted this customer %time% (#%number%).");
+        if (is_readers)
+                return PHRASE("You also have case #%number% for this customer.");
+        return text_equal(linked->owner, c->owner)
+                       ? PHRASE("%who% also has case #%number% for this customer.")
+                       : PHRASE("%who% is also due to call this customer (#%number%). Agree who will make the call.");
+}
+
+Text wording_linked(Arena *arena, const Reader *reader, Text reader_id, WallTime now, const Case *c, const Linked *linked)
+{
+        return phrase_with(arena, reader->language, linked_phrase(linked, c, reader_id),
                            { "who", grapheme_isolate(arena, grapheme_excerpt(arena, linked->owner_name, NAME_CHARACTERS)) },
                            { "time", wording_time(arena, reader, now, linked->reached_at, DAY_NEAR_AT) },
                            { "number", arena_textf(arena, "%lld", (long long)linked->number) });
@@ -677,7 +694,9 @@ static void win_put(Values *v)
 
 static void outcome_put(Values *v)
 {
-        Text given = v->facts->message == MESSAGE_CLOSED && v->facts->note.data ? v->facts->note : v->c->outcome;
+        /* The outcome may have been amended while the message waited. A room is told of that separately. */
+        const bool shows_original = v->facts->is_shared || !v->c->outcome.data;
+        Text given = v->facts->message == MESSAGE_CLOSED && v->facts->note.data && shows_original ? v->facts->note : v->c->outcome;
         Outcome outcome;
         if (!given.data || !outcome_parse(given, &outcome))
                 return;
@@ -832,7 +851,7 @@ static void case_put(Values *v)
         history_put(v);
         if (v->facts->linked)
                 v->texts[WORDING_LINKED] = wording_linked(v->arena, &(Reader){ v->facts->reader_zone, v->language },
-                                                          v->facts->now, v->facts->linked);
+                                                          v->facts->reader_id, v->facts->now, v->c, v->facts->linked);
 }
 
 /* What a room may hear: of a promise while it runs, never that one has passed. */

@@ -67,6 +67,18 @@ const Absence *absence_at(AbsenceList list, Text person, WallTime t)
         return found;
 }
 
+const Absence *absence_until_return(AbsenceList list, Text person, WallTime t)
+{
+        const Absence *found = absence_at(list, person, t);
+        if (found)
+                return found;
+        list = absences_of(list, person);
+        for (size_t i = 0; i < list.count && !wall_before(t, list.items[i].from); i++)
+                if (wall_before(t, list.items[i].back_at) && (!found || list.items[i].delegate.data))
+                        found = &list.items[i];
+        return found;
+}
+
 WallTime absence_ends(AbsenceList list, Text person, WallTime t)
 {
         list = absences_of(list, person);
@@ -144,6 +156,7 @@ bool staff_is_back(const Staff *staff, Party p)
 typedef struct Asked {
         Text ids[64]; /* the first: who it must not be */
         size_t count;
+        Text covered; /* The person for whom a substitute is wanted. Their absence may have ended before their return. */
         Buffer trail;
 } Asked;
 
@@ -166,12 +179,13 @@ static Party chain_follow(const Staff *staff, Text id, Asked *asked)
         while (asked->count < COUNT_OF(asked->ids) && !text_is_among(id, asked->ids, asked->count)) {
                 Party p = roster_party(staff->roster, id, staff->now);
                 const bool is_off = asked->count > before && has_day_off_ahead(staff, p.person); /* only a delegate */
-                if (!party_is_somebody(p) || (!is_off && has_anybody(staff, p, asked->ids[0], true)))
+                const bool is_skipped = is_off || text_equal(id, asked->covered);
+                if (!party_is_somebody(p) || (!is_skipped && has_anybody(staff, p, asked->ids[0], true)))
                         return p.person && p.person->channel_count == 0 ? (Party){ 0 } : p;
                 buffer_putf(&asked->trail, "%s" TEXT_F " %s", asked->trail.len > 0 ? ", " : "", TEXT_ARG(id),
                             is_off ? "has a day off" : "is away");
                 asked->ids[asked->count++] = id;
-                const Absence *a = p.person ? absence_ahead(staff, p.person) : NULL;
+                const Absence *a = p.person ? absence_ahead(staff, p.person) ?: absence_until_return(staff->absences, id, staff->now) : NULL;
                 id = a && roster_has(staff->roster, a->delegate, staff->now) ? a->delegate
                      : p.person                                              ? p.person->delegate
                                                                              : TEXT_NONE;
@@ -211,7 +225,7 @@ StandIn staff_stand_in(const Staff *staff, Party away, Text but, Arena *arena)
         static const char *const as[] = { "delegate", "manager", "director", "catch-all" };
         const Text heads[] = { party_id(away), roster_manager(staff->roster, away, staff->now), party_director(away),
                                party_id(staff->catch_all) };
-        Asked asked = { .ids = { but }, .count = 1, .trail = buffer_in(arena) };
+        Asked asked = { .ids = { but }, .count = 1, .covered = party_id(away), .trail = buffer_in(arena) };
         for (size_t i = 0; i < COUNT_OF(heads); i++) {
                 Party p = chain_follow(staff, heads[i], &asked);
                 if (!party_is_somebody(p))

@@ -10,6 +10,7 @@ typedef struct RosterNames {
         NameIndex *aliases; /* e-mail addresses and names */
         NameIndex *units;
         NameIndex *former_ids;
+        NameIndex *former_addresses;
         const Person **by_key;
 } RosterNames;
 
@@ -132,7 +133,8 @@ void roster_index_people(Roster *roster, WallTime now, Arena *arena)
 {
         RosterNames *names = arena_new_of(arena, RosterNames);
         *names = (RosterNames){ name_index_new(arena), name_index_new(arena), name_index_new(arena),
-                                name_index_new(arena), arena_array(arena, const Person *, roster->person_count + 1) };
+                                name_index_new(arena), name_index_new(arena),
+                                arena_array(arena, const Person *, roster->person_count + 1) };
         for (size_t i = 0; i < roster->person_count; i++) {
                 const Person *p = &roster->persons[i];
                 const int rank = (int)roster_employment(roster, p->id, now);
@@ -142,6 +144,11 @@ void roster_index_people(Roster *roster, WallTime now, Arena *arena)
                 name_index_add(names->units, p->unit, p->unit);
                 for (size_t j = 0; j < p->former_ids.count; j++)
                         name_index_add(names->former_ids, p->former_ids.texts[j], p->id);
+                for (size_t j = 0; j < p->former_names.count; j++)
+                        name_index_add_ranked(names->aliases, alias_of(arena, p->former_names.texts[j]), p->id,
+                                              EMPLOYMENT_MAX + rank);
+                for (size_t j = 0; j < p->former_addresses.count; j++)
+                        name_index_add(names->former_addresses, p->former_addresses.texts[j], p->id);
                 names->by_key[i] = p;
         }
         qsort(names->by_key, roster->person_count, sizeof(const Person *), key_order);
@@ -185,6 +192,15 @@ Text roster_resolve(const Roster *roster, Text written)
                                                              : hr_name_find(roster->names, written, scratch);
 }
 
+Text roster_resolve_in_table(const Roster *roster, Text written)
+{
+        const Text id = roster_resolve(roster, written);
+        if (id.data || !roster->names)
+                return id;
+        CLEANUP(arena_freep) Arena *scratch = arena_new(INEXACT_BYTES_MAX);
+        return name_index_find(roster->names->former_addresses, alias_of(scratch, written));
+}
+
 bool roster_is_ambiguous(const Roster *roster, Text written)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(INEXACT_BYTES_MAX);
@@ -226,6 +242,14 @@ const Person *roster_person_by_email(const Roster *roster, Text address, WallTim
                 first = first ?: p;
         }
         return first;
+}
+
+Text roster_resolve_with_leavers(const Roster *roster, Text written)
+{
+        if (written.len == 0)
+                return TEXT_NONE;
+        const Text id = roster_resolve(roster, written);
+        return id.data || !roster->leavers ? id : roster_resolve(roster->leavers, written);
 }
 
 Text roster_key(const Roster *roster, Text id)
@@ -308,6 +332,17 @@ Text roster_manager(const Roster *roster, Party p, WallTime at)
                 id = leaver ? leaver->manager : TEXT_NONE;
         }
         return id;
+}
+
+Text roster_director(const Roster *roster, Party p, WallTime at)
+{
+        if (party_director(p).len > 0)
+                return party_director(p);
+        const Party manager = roster_party_or_leaver(roster, party_manager(p), at);
+        if (!party_is_somebody(manager))
+                return TEXT_NONE;
+        const Text id = roster_manager(roster, manager, at);
+        return roster_has(roster, id, at) ? id : party_director(manager);
 }
 
 Party roster_catch_all(const Roster *roster, Text id, WallTime at)

@@ -28,7 +28,7 @@ static const KnownField KNOWN_FIELDS[FIELD_KNOWN_MAX] = {
                               "submittedat submissiondate submissiontime timestamp completedat answeredat "
                               "responsedate" },
         [FIELD_CUSTOMER] = { "customer", FIELD_TYPE_TEXT,
-                             "customer ID; without it, flagged responses are only counted",
+                             "customer ID, which joins a customer's responses in one case",
                              "customerid customerno customernumber customerkey client clientid contactid" },
         [FIELD_NAME] = { "name", FIELD_TYPE_TEXT, "the customer's name",
                          "customername clientname contactname fullname" },

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "rules/guest.h"
 #include "text/sink.h"
 #include "values/placeholder.h"
 
@@ -195,8 +196,8 @@ static void field_look(Fit *fit, Response *r, const FieldPlace *place, Arena *sc
         if (!m)
                 return;
         (void)snprintf(m->keys, sizeof(m->keys), TEXT_F, TEXT_ARG(available_keys(r, place->field, scratch)));
-        m->is_hint = place->has_scale || (was_seen && value->type != VALUE_UNKNOWN) ||
-                     (was_seen && !(place->field == FIELD_CUSTOMER && r->source->anonymous == ANONYMOUS_COUNT));
+        const bool opens_no_case = place->field == FIELD_CUSTOMER && response_is_anonymous(r);
+        m->is_hint = place->has_scale || (was_seen && !opens_no_case);
 }
 
 /* Returns the lag in half hours if it looks like a zone's offset, and otherwise 0. */
@@ -271,7 +272,7 @@ static void id_look(Fit *fit, Response *r, const FieldPlace *place, Arena *scrat
                 if (p->has_scale && response_value(r, p->field)->type == VALUE_NUMBER)
                         copy = mix_number(copy, response_value(r, p->field)->number);
         for (size_t i = 0; i < IDS_KNOWN; i++) {
-                if (fit->copies[i] == copy && response_text(r, FIELD_CUSTOMER).data)
+                if (fit->copies[i] == copy && response_names_customer(r))
                         return; /* as from polls that overlap */
                 is_new &= fit->ids[i] != id;
         }

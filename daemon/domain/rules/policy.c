@@ -21,6 +21,7 @@ static const DelayUnit DELAY_UNITS[] = {
         { { "minutes", 7 }, DELAY_ELAPSED, 60 },
         { { "hours", 5 }, DELAY_ELAPSED, 3600 },
         { { "days", 4 }, DELAY_ELAPSED, 86400 },
+        { { "working minutes", 15 }, DELAY_WORKING_TIME, 60 },
         { { "working hours", 13 }, DELAY_WORKING_TIME, 3600 },
         { { "working days", 12 }, DELAY_WORKING_DAYS, 0 },
 };
@@ -121,6 +122,8 @@ Text delay_text(Arena *arena, Delay delay)
         case DELAY_ELAPSED:
                 return elapsed_text(arena, delay.span.us / SPAN_SECOND.us);
         case DELAY_WORKING_TIME:
+                if (delay.span.us % SPAN_HOUR.us != 0)
+                        return counted(arena, delay.span.us / SPAN_MINUTE.us, TEXT("working minutes"));
                 return counted(arena, delay.span.us / SPAN_HOUR.us, TEXT("working hours"));
         case DELAY_WORKING_DAYS:
                 return counted(arena, delay.days, TEXT("working days"));

@@ -28,8 +28,10 @@ static const char *const value_why_texts[WHY_MAX] = {
         [WHY_TOO_LONG] = "a list of more than 1000 items",
         [WHY_NOBODY] = "a placeholder",
         [WHY_AMBIGUOUS] = "an ambiguous number (decimal or thousands separator?)",
+        [WHY_CURRENCY] = "an amount in another currency than the field's unit",
         [WHY_ENCODED] = ("a base64 decimal without its scale (set the connector's decimal.handling.mode to string, or "
                          "the converter's decimal.format to NUMERIC)"),
+        [WHY_EMBEDDED] = "unreadable",
 };
 DEFINE_TEXT(ValueWhy, value_why)
 
@@ -127,6 +129,17 @@ static const JsonValue *place_find(Response *r, const FieldPlace *place, FieldTy
         return placeholder;
 }
 
+/* Returns why a path of the field cannot continue into a string, or JSON_FAULT_NONE. */
+static JsonFault place_embedded_fault(Response *r, const FieldPlace *place)
+{
+        if (!r->embedded.documents)
+                return JSON_FAULT_NONE;
+        r->embedded.fault = JSON_FAULT_NONE;
+        for (size_t i = 0; i < place->path_count; i++)
+                (void)path_look(r, place, i);
+        return r->embedded.fault;
+}
+
 /* 1e999, which text_number() refuses like any text: the same with its exponent apart. */
 static bool is_infinite(Text text, Arena *arena)
 {
@@ -155,15 +168,19 @@ static bool is_no_answer(Text text)
 }
 
 /* "1,200" is 1.2 on a scale that ends before 1200. Without a decimal mark, it is 1200 in a field with a unit, and a number in
- * JSON's own notation, "1.200", is taken at its word. */
+ * JSON's own notation, "1.200", is taken at its word unless it is money. */
 static Value number_choose(const FieldPlace *place, Text text, Number n)
 {
+        const bool names_currencies = n.currencies != 0 && place->currencies != 0;
+        if (names_currencies && (n.currencies & place->currencies) == 0)
+                return value_unknown(WHY_CURRENCY);
         if (n.decimal == n.grouped || (place->has_scale && n.grouped > place->scale_max))
                 return value_number(n.decimal);
         if (place->decimal_mark)
                 return value_number(memchr(text.data, place->decimal_mark, text.len) ? n.decimal : n.grouped);
         if (text_number(text, &n.decimal))
-                return (Value){ .type = VALUE_NUMBER, .why = WHY_AMBIGUOUS, .number = n.decimal };
+                return place->is_money ? value_unknown(WHY_AMBIGUOUS)
+                                       : (Value){ .type = VALUE_NUMBER, .why = WHY_AMBIGUOUS, .number = n.decimal };
         return place->unit.data ? value_number(n.grouped) : value_unknown(WHY_AMBIGUOUS);
 }
 
@@ -306,10 +323,11 @@ static Value placeholder_replace(Response *r, const FieldPlace *customer, Text p
 /* A name alone is not enough here: whoever leaves no ID and no contact details expects no call. */
 static void empty_customer_replace(Response *r, const FieldPlace *customer, Value *value)
 {
-        const ValueWhy why = value->why;
-        *value = placeholder_replace(r, customer, TEXT("guest"), TEXT_NONE);
-        value->why = why;
-        r->lacks_customer_id = value->type == VALUE_TEXT;
+        const Value substitute = placeholder_replace(r, customer, TEXT("guest"), TEXT_NONE);
+        if (substitute.type != VALUE_TEXT)
+                return;
+        *value = (Value){ .type = VALUE_TEXT, .why = value->why, .text = substitute.text };
+        r->lacks_customer_id = true;
 }
 
 /* The customer ID has fallen back to the email address or phone number, where somebody typed "no" or "ask my boss". */
@@ -423,7 +441,11 @@ static void field_read(Response *r, FieldId field, Value *ret)
         const FieldPlace *place = r->source ? r->source->place_of[field] : NULL;
         const FieldType type = place ? r->fields->fields[field].type : FIELD_TYPE_TEXT;
         const JsonValue *value = place ? place_find(r, place, type, &why) : NULL;
-        if (value && place->join.data)
+        const JsonFault fault = place && !value ? place_embedded_fault(r, place) : JSON_FAULT_NONE;
+        if (fault != JSON_FAULT_NONE) {
+                *ret = (Value){ .type = VALUE_UNKNOWN, .why = WHY_EMBEDDED, .fault = fault };
+                r->has_doubt = true;
+        } else if (value && place->join.data)
                 *ret = joined_read(r, place);
         else if (value && place->placeholder_count > 0 && (type == FIELD_TYPE_NUMBER || type == FIELD_TYPE_FLAG) &&
                  is_listed_placeholder(place, written_text(single_choice(value), r->arena)))
@@ -488,7 +510,20 @@ Text response_explain_unknown(Response *r, FieldId field, Arena *arena)
         buffer_put(&b, text_from(value_why_text(value->why)));
         for (size_t i = 0; place && i < place->path_count; i++)
                 buffer_putf(&b, "%s" TEXT_F, i == 0 ? " at " : " or ", TEXT_ARG(place->paths[i].text));
+        if (value->type == VALUE_UNKNOWN && value->why == WHY_EMBEDDED)
+                buffer_putf(&b, " (%s)", embedded_json_fault_text(value->fault));
         return buffer_text(&b);
+}
+
+uint64_t response_fields_in_broken_json(Response *r)
+{
+        uint64_t fields = 0;
+        for (const FieldPlace *place = r->source->places; place < r->source->places + r->source->place_count; place++) {
+                const Value *value = response_value(r, place->field);
+                if (value->type == VALUE_UNKNOWN && value->why == WHY_EMBEDDED)
+                        fields |= UINT64_C(1) << place->field;
+        }
+        return fields;
 }
 
 Text response_near(Response *r, FieldId field, Arena *arena)
@@ -504,10 +539,16 @@ const char *response_remedy(Response *r, FieldId field)
         const Value *value = response_value(r, field);
         const FieldType type = r->fields->fields[field].type;
         const JsonType given = json_type(single_choice(place_find(r, r->source->place_of[field], type, &unused)));
-        if (value_is_ambiguous(value))
+        if (value->why == WHY_CURRENCY)
+                return "have the producer convert the amount, or correct the field's unit";
+        const Text written = response_raw_text(r, field);
+        const bool has_point = written.len > 0 && memchr(written.data, '.', written.len);
+        if (value->why == WHY_AMBIGUOUS && has_point)
                 return "set decimal_mark = \",\" if 1.200 means 1200, or \".\" if it means 1.2";
         if (value->why == WHY_AMBIGUOUS)
                 return "set a unit or decimal_mark = \".\" if 1,200 means 1200, or decimal_mark = \",\" if it means 1.2";
+        if (value->why == WHY_EMBEDDED)
+                return value->fault == JSON_FAULT_TOO_DEEP ? "raise the source's limits.depth" : "correct the producer";
         if (given == JSON_ARRAY && type != FIELD_TYPE_LIST)
                 return type == FIELD_TYPE_TEXT && field >= FIELD_KNOWN_MAX
                                ? "set type = \"list\", because it has several values"
@@ -679,6 +720,7 @@ static void response_begin(Response *r, const FieldTable *fields, const JsonValu
         r->folded = NULL;
         r->entered_by = TEXT_NONE;
         r->lacks_customer_id = false;
+        r->is_guest = false;
         r->read = 0;
         r->has_doubt = false;
         r->ambiguous_fields = 0;
@@ -721,8 +763,10 @@ const char *response_read(const Source *source, const FieldTable *fields, const 
         ret->traceparent = TEXT_NONE;
         const FieldPlace *named = source->place_of[FIELD_ID];
         ret->id = named ? id_read(ret, named) : source->webhook || source->poll ? content_id(ret) : place_text(place, arena);
-        if (ret->id.len == 0)
-                return "no id";
+        if (ret->id.len == 0) {
+                const JsonFault fault = named ? place_embedded_fault(ret, named) : JSON_FAULT_NONE;
+                return fault == JSON_FAULT_NONE ? "no id" : embedded_json_fault_text(fault);
+        }
         if (named && is_placeholder(named, ret->id)) /* else all but the first would be duplicates */
                 ret->id = place_text(place, arena);
         if (named && ret->id.len > RESPONSE_ID_BYTES_MAX)
@@ -775,7 +819,7 @@ void response_keep(Response *r, Arena *arena)
         r->folded = NULL;
 }
 
-static Text value_written(const Value *value, Arena *arena)
+Text value_written(const Value *value, Arena *arena)
 {
         Buffer b = buffer_in(arena);
         JsonWriter w = json_writer(&b);

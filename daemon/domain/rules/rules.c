@@ -125,6 +125,9 @@ void rules_judge(const RuleSet *rules, Response *r, Arena *scratch, Verdict *ret
                 if (ret->truths[i] == TRUTH_TRUE && (!ret->rule || rule->severity > ret->rule->severity))
                         ret->rule = rule;
         }
+        const Rule *fallback = ret->kind == VERDICT_UNJUDGEABLE ? rules->default_review : NULL;
+        if (fallback && expr_eval(fallback->when, r, scratch) == TRUTH_TRUE)
+                ret->rule = fallback;
 }
 
 Text rules_explain_near_miss(const RuleSet *rules, const Verdict *verdict, Response *r, Arena *arena)
@@ -192,6 +195,9 @@ void rules_write_trail(const RuleSet *rules, const Verdict *verdict, Response *r
                         rules_write_words(expr_words(rule->when, r, scratch), w);
                 json_close(w, '}');
         }
+        if (verdict->rule && verdict->rule == rules->default_review)
+                json_object(w, J_TEXT("rule", verdict->rule->name), J_WORD("result", truth_text(TRUTH_TRUE)),
+                            J_TEXT("clause", expr_explain(verdict->rule->when, r, scratch)), J_BOOL("decided", true));
         json_close(w, ']');
 }
 

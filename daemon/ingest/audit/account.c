@@ -3,7 +3,10 @@
 #include <errno.h>
 
 #include "audit/consistency.h"
+#include "cases/edit.h"
 #include "cases/erasure.h"
+#include "cases/reused_id.h"
+#include "cases/version.h"
 #include "checks.h"
 #include "outbox/problem_log.h"
 #include "store/cases.h"
@@ -11,6 +14,7 @@
 #include "store/id.h"
 #include "store/offsets.h"
 #include "store/outbox.h"
+#include "txn/colleagues.h"
 #include "txn/subject.h"
 
 enum {
@@ -251,15 +255,11 @@ static void response_set_topic_generation(Response *r, int32_t log, Arena *scrat
                 r->id = place_text(&r->place, r->arena);
 }
 
-static bool is_of_another_customer(const ResponseRow *row, Response *r, Arena *arena)
+static bool is_of_another_customer(Txn *tx, const ResponseRow *row, Response *r)
 {
-        const JsonValue *fields = NULL;
-        (void)json_read_in(arena, row->fields, &fields);
-        const Text stored = json_text(json_get(fields, TEXT("customer")));
-        /* A later page of a partial response may add a phone number and leave out the customer. */
-        const bool names_one = source_has_updates(r->source) ? response_has(r, FIELD_CUSTOMER)
-                                                             : response_text(r, FIELD_CUSTOMER).data != NULL;
-        return stored.data && names_one && !response_is_known_as(r, stored);
+        Response stored;
+        response_restore(tx, row, tx->arena, &stored);
+        return reused_id_customers_differ(&stored, r);
 }
 
 static bool is_undated_or_has_same_record_time(const ResponseRow *row, const Response *r)
@@ -286,8 +286,7 @@ static int stored_response_find(Txn *tx, Response *r, ResponseRow *ret)
                 if (best || count < 0)
                         return MIN_OF(count, 0);
                 const int error = store_response_at(tx->store, &r->place, tx->arena, ret);
-                if (error < 0 ||
-                    (is_undated_or_has_same_record_time(ret, r) && !is_of_another_customer(ret, r, tx->arena)))
+                if (error < 0 || (is_undated_or_has_same_record_time(ret, r) && !is_of_another_customer(tx, ret, r)))
                         return error;
                 response_set_topic_generation(r, r->place.log + 1, tx->arena);
         }
@@ -296,32 +295,15 @@ static int stored_response_find(Txn *tx, Response *r, ResponseRow *ret)
 
 /* ---- copies ----------------------------------------------------------------------------------------------------- */
 
-/* Values of different types, such as a present and an absent one, differ only if is_strict. */
-static bool values_differ(const Value *was, const Value *is, bool is_strict)
-{
-        if (was->type != is->type)
-                return is_strict;
-        if (is->type == VALUE_NUMBER)
-                return is->number != was->number;
-        return is->type == VALUE_TEXT && !text_equal(is->text, was->text);
-}
-
-/* Returns whether r differs from the stored row in a score or the comment, or was submitted over a day later. A
- * field that only one of them has counts only if is_strict, because it may come from a later page or have been
- * erased. */
-static bool has_other_content(Txn *tx, const ResponseRow *row, Response *r, bool is_strict)
+/* Returns whether r has the stored row's scores and comment, and was submitted at most a day later. */
+static bool has_same_content(Txn *tx, const ResponseRow *row, Response *r)
 {
         Response stored;
         response_restore(tx, row, tx->arena, &stored);
-        for (const FieldPlace *p = r->source->places; p < r->source->places + r->source->place_count; p++) {
-                const Value *was = response_value(&stored, p->field), *is = response_value(r, p->field);
-                if (!p->has_scale && p->field != FIELD_COMMENT)
-                        continue;
-                if (values_differ(was, is, is_strict))
-                        return true;
-        }
-        return row->submitted_note == SUBMITTED_GIVEN && r->submitted_note == SUBMITTED_GIVEN &&
-               wall_since(r->submitted, wall_later(row->submitted_at, row->changed_at)).us > SPAN_DAY.us;
+        if (edit_version_hash(&stored) != edit_version_hash(r))
+                return false;
+        const bool has_times = row->submitted_note == SUBMITTED_GIVEN && r->submitted_note == SUBMITTED_GIVEN;
+        return !has_times || wall_since(r->submitted, wall_later(row->submitted_at, row->changed_at)).us <= SPAN_DAY.us;
 }
 
 /* Returns 1 if the customer's case has the same response under an ID from an earlier mapping, 0 if not, or an error. */
@@ -335,33 +317,29 @@ static int is_stored_under_other_id(const Audit *a, Txn *tx, Response *r)
         const int error = store_case_of_customer(tx->store, a->source->name, customer, tx->arena, &c);
         if (error < 0)
                 return error == -ENOENT ? 0 : error;
+        const int has_case = case_narrow_to_person(tx, (CaseScope){ .source = a->source->name }, r, &c);
+        if (has_case <= 0)
+                return has_case;
         const int count =
                 store_responses_of_case(tx->store, c.number, (Page){ .limit = LARGE_CASE_RESPONSES }, tx->arena, &rows);
         for (int i = 0; i < count; i++)
-                if (!has_other_content(tx, &rows[i], r, true))
+                if (has_same_content(tx, &rows[i], r))
                         return 1;
         return count == -ENOENT ? 0 : MIN_OF(count, 0);
 }
 
-/* Checks a later record that repeats a stored ID with different content. If the case had been contacted or closed by
- * then, the record is a new response, and is marked as missing. */
-static int id_reuse_check(const Audit *a, Txn *tx, const OffsetRow *offsets, const ResponseRow *row, AuditItem *item)
+/* A flagged record that would still change what its stored response says has not been applied. It is missing if the case
+ * had been contacted or closed by then. */
+static int unapplied_edit_check(const Audit *a, Txn *tx, const OffsetRow *offsets, const ResponseRow *row,
+                                AuditItem *item)
 {
-        Response *r = item->answer.response;
-        const Place *stored = &row->place, *at = &r->place;
-        const bool is_later = stored->partition == at->partition ? stored->offset < at->offset
-                                                                 : wall_before(stored->record_time, at->record_time);
+        const Place *at = &item->answer.response->place;
+        if (!item->answer.rule || row->case_number == 0 || wall_before(row->recorded_at, a->mapped_since))
+                return 0;
+        if (!version_is_new_edit(tx, &item->answer, row))
+                return 0;
+
         Case c;
-        if (!item->answer.rule || !is_later || row->case_number == 0)
-                return 0;
-        if (wall_before(row->recorded_at, a->mapped_since))
-                return 0;
-        if (response_complete_condition_eval(r, tx->arena) == TRUTH_FALSE || !has_other_content(tx, row, r, false))
-                return 0;
-        const bool is_older_version = r->submitted_note == SUBMITTED_GIVEN &&
-                                      wall_before(r->submitted, wall_later(row->submitted_at, row->changed_at));
-        if (is_older_version)
-                return 0;
         const int error = store_case_load(tx->store, row->case_number, tx->arena, &c);
         if (error < 0)
                 return error;
@@ -376,14 +354,9 @@ static int id_reuse_check(const Audit *a, Txn *tx, const OffsetRow *offsets, con
 
 /* ---- one response ----------------------------------------------------------------------------------------------- */
 
-static bool offset_was_skipped(const OffsetRow *offsets, const Place *at)
-{
-        return at->offset < offsets->run_from && !offset_was_counted(offsets, at->offset);
-}
-
 static bool was_skipped_before_start_time(const Audit *a, const OffsetRow *offsets, const Place *at)
 {
-        const bool may_be_skipped = offset_was_skipped(offsets, at) || !offsets->topic.data;
+        const bool may_be_skipped = offset_was_skipped(offsets, at->offset) || !offsets->topic.data;
         if (!may_be_skipped || !wall_is_set(a->source_start))
                 return false;
         return at->is_undated || wall_before(at->record_time, a->source_start);
@@ -398,7 +371,7 @@ static AuditReason unread_reason(const Audit *a, const OffsetRow *offsets, const
                 return MISSING_BEFORE_START;
         if (at->offset >= offsets->next_offset)
                 return MISSING_UNREAD;
-        return offset_was_skipped(offsets, at) ? MISSING_SKIPPED : MISSING_NOT_PROCESSED;
+        return offset_was_skipped(offsets, at->offset) ? MISSING_SKIPPED : MISSING_NOT_PROCESSED;
 }
 
 /* Sets the outcome and the reason of a flagged response that is not in the database. */
@@ -456,14 +429,8 @@ static int stored_response_outcome_set(const Audit *a, Txn *tx, const OffsetRow 
         const bool is_flagged = item->answer.rule != NULL, has_updates = source_has_updates(a->source);
         if (!is_flagged && (!is_same_place || row->is_withdrawn))
                 return 0;
-        if (is_flagged && !(is_same_place && is_undated_or_has_same_record_time(row, r)) &&
-            is_of_another_customer(row, r, tx->arena)) {
-                item->reason = MISSING_ID_CONFLICT;
-                item->has_other_content = true;
-                return 0;
-        }
         if (row->is_withdrawn && stored->partition == at->partition && stored->offset < at->offset &&
-            wall_since(at->record_time, row->recorded_at).us <= a->source->updates.us) {
+            wall_since(at->record_time, row->recorded_at).us <= a->source->edit_period.us) {
                 RecordTrace trace = { 0 };
                 const int error = store_gaps_and_dead_letters_count(tx->store, &item->place, tx->arena, &trace);
                 item->reason = unread_reason(a, offsets, &trace, at);
@@ -471,18 +438,24 @@ static int stored_response_outcome_set(const Audit *a, Txn *tx, const OffsetRow 
                         return error; /* once read, the record would flag the withdrawn response again */
         }
         if (row->is_withdrawn || (is_same_log && !is_same_place)) {
-                item->outcome = has_updates ? AUDIT_UPDATED : AUDIT_DUPLICATE;
-                return is_same_log ? id_reuse_check(a, tx, offsets, row, item) : 0;
+                item->outcome = has_updates || row->changes > 0 ? AUDIT_UPDATED : AUDIT_DUPLICATE;
+                return is_same_log ? unapplied_edit_check(a, tx, offsets, row, item) : 0;
         }
         item->outcome = AUDIT_HELD;
         return row->case_number == 0 ? 0 : item_outcome_set_from_case(tx, row, item);
 }
 
-static int response_outcome_find(const Audit *a, Txn *tx, const OffsetRow *offsets, AuditItem *item)
+static bool is_at_place(const ResponseRow *row, const Response *r)
+{
+        const bool is_same_offset = row->place.partition == r->place.partition && row->place.offset == r->place.offset;
+        return is_same_offset && row->place.item == r->place.item && is_undated_or_has_same_record_time(row, r);
+}
+
+/* Returns 1 if the response has got another ID, because it is separate from the stored one, and must be looked up again. */
+static int id_outcome_find(const Audit *a, Txn *tx, const OffsetRow *offsets, AuditItem *item)
 {
         Response *r = item->answer.response;
         ResponseRow row;
-        response_set_topic_generation(r, offsets->log, tx->arena);
         const int is_erased = item->answer.rule ? response_is_erased(tx, r) : 0;
         if (is_erased < 0)
                 return is_erased;
@@ -490,10 +463,34 @@ static int response_outcome_find(const Audit *a, Txn *tx, const OffsetRow *offse
                 item->outcome = AUDIT_ERASED;
                 return 0;
         }
-        const int error = stored_response_find(tx, r, &row);
+        int error = stored_response_find(tx, r, &row);
         if (error == -ENOENT)
                 return item->answer.rule ? unstored_response_outcome_set(a, tx, offsets, item) : 0;
-        return error < 0 ? error : stored_response_outcome_set(a, tx, offsets, &row, item);
+        if (error < 0)
+                return error;
+
+        Text id = r->id;
+        if (item->answer.rule && !is_at_place(&row, r) && text_equal(row.id, r->id))
+                error = version_stored_id(tx, &item->answer, &row, &id);
+        if (error < 0)
+                return error;
+        if (text_equal(id, r->id))
+                return stored_response_outcome_set(a, tx, offsets, &row, item);
+        r->id = id;
+        return 1;
+}
+
+static int response_outcome_find(const Audit *a, Txn *tx, const OffsetRow *offsets, AuditItem *item)
+{
+        Response *r = item->answer.response;
+        response_set_topic_generation(r, offsets->log, tx->arena);
+        const Text given = r->id;
+        int result = 1;
+        for (int i = 0; i < REUSED_ID_LOOKUPS_MAX && result > 0; i++)
+                result = id_outcome_find(a, tx, offsets, item);
+        if (!text_equal(reused_id_given(r->id), r->id))
+                r->id = given; /* A repair passes the record on as it is. */
+        return MIN_OF(result, 0);
 }
 
 /* ---- a batch ---------------------------------------------------------------------------------------------------- */
@@ -632,7 +629,7 @@ bool audit_needs_replay(const Audit *a, const AuditItem *item)
         if (!item->answer.memory)
                 return false;
         if (item->outcome == AUDIT_MISSING)
-                return item->case_number == 0 && item->reason != MISSING_ID_CONFLICT;
+                return item->case_number == 0;
         const bool may_be_update =
                 !item->answer.rule || item->outcome == AUDIT_ANONYMOUS || item->outcome == AUDIT_UPDATED;
         return a->outcomes[AUDIT_MISSING] > 0 && source_has_updates(a->source) && may_be_update;

@@ -31,8 +31,7 @@ Consistency consistency_check(Session *session, WallTime now, Consistency last)
         if (mono_before(began, last.next_at) ||
             store_inconsistencies(session_store(session), overdue, routes->routes[routes->count - 1].owner,
                                   &next.found) < 0 ||
-            due_too_late_case_numbers_find(session, now, &next.found.too_far) < 0 ||
-            shared_customer_ids_find(session_store(session), &next.shared_ids) < 0)
+            due_too_late_case_numbers_find(session, now, &next.found.too_far) < 0)
                 return last;
         next.next_at = mono_add(began, span_times(mono_since(clock_mono(), began), 100));
         return next;

@@ -4,6 +4,7 @@
 #include "cluster/cluster.h"
 #include "format/decode.h"
 #include "outbox/outbox.h"
+#include "rules/guest.h"
 
 enum {
         PERIODS_MAX = 100
@@ -68,8 +69,8 @@ static int source_settings_record(Txn *tx, const Source *source)
         const Config *config = tx->config;
         const WallTime now = tx->now;
         Store *store = tx->store;
-        const uint64_t selection =
-                (uint64_t)ignore_and_split_hash(source) + source->anonymous + shadow_routes_hash(&config->routes);
+        const uint64_t selection = (uint64_t)ignore_and_split_hash(source) + (source->anonymous == ANONYMOUS_CASE) +
+                                   shadow_routes_hash(&config->routes);
         const uint64_t settings = fit_settings(source, &config->fields, &config->rules) + selection;
         const uint64_t former =
                 fit_mapping(source, &config->rules) + selection; /* the hash as releases before 0.7.0 stored it */
@@ -231,7 +232,7 @@ PastVerdict rule_history_classify(const Audit *a, Response *r, Arena *scratch)
                 past.was_unflagged |= verdict.kind != VERDICT_CALL;
                 past.was_last_unflagged |= verdict.kind != VERDICT_CALL && !wall_before(p->until, a->state.audited_at);
                 const bool had_customer = json_is_true(json_get(p->source, TEXT("replaces_empty_customer")))
-                                                  ? response_text(r, FIELD_CUSTOMER).data != NULL
+                                                  ? response_names_customer(r)
                                                   : response_has(r, FIELD_CUSTOMER);
                 past.was_anonymous |= json_is_true(json_get(p->source, TEXT("counts_anonymous"))) && !had_customer;
                 past.was_mapped_differently |= is_mapped_differently(a, p);

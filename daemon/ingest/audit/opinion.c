@@ -4,8 +4,10 @@
  * it runs on samples, and the paths that it finds (guesses) are applied to the other records. */
 #include <errno.h>
 
+#include "cases/reused_id.h"
 #include "checks.h"
 #include "rules/connect.h"
+#include "rules/response_age.h"
 #include "rules/threat.h"
 #include "text/name_index.h"
 #include "text/sink.h"
@@ -302,13 +304,13 @@ static Text guess_text(const KnownGuess *k, Text cause, Arena *arena)
 
 /* Returns 1 if the response is stored after all, or its dead letter was dismissed; otherwise 0 or an error. It may
  * have been flagged under another mapping, under other rules, or in a later version. */
-static int is_stored_or_dead_letter_dismissed(const Audit *a, Txn *tx, const AuditItem *item, const Response *r)
+static int is_stored_or_dead_letter_dismissed(const Audit *a, Txn *tx, const AuditItem *item, Response *r)
 {
         ResponseRow row;
         RecordTrace trace = { 0 };
         int error = store_response_at(tx->store, &item->place, tx->arena, &row);
-        if (error == -ENOENT && r->id.data && source_grows_for(a->source).us > 0)
-                error = store_response_find(tx->store, a->source->name, r->id, tx->arena, &row);
+        if (error == -ENOENT && r->id.data && a->source->place_of[FIELD_ID])
+                error = reused_id_row_find(tx, r, &row);
         if (error != -ENOENT)
                 return error < 0 ? error : 1;
         error = item->unchecked == AUDIT_UNREADABLE
@@ -394,17 +396,16 @@ static int unflagged_response_assess(const Audit *a, Txn *tx, AuditItem *item, c
         return MIN_OF(is_known, 0);
 }
 
-/* Returns the sign that a flagged response shows, or SIGN_MAX, and may set item->cause. The response's age is
- * measured when its record was written, so that an outage of the daemon is not blamed on the mapping. */
-static AuditSign flagged_response_warning_sign(const Audit *a, AuditItem *item, Arena *arena)
+/* Returns the sign that a flagged response shows, or SIGN_MAX. The response's age is measured when its record was
+ * written, so that an outage of the daemon is not blamed on the mapping. */
+static AuditSign flagged_response_warning_sign(const Audit *a, const AuditItem *item)
 {
         Response *r = item->answer.response;
-        const bool has_contact = response_text(r, FIELD_PHONE).data || response_text(r, FIELD_EMAIL).data;
-        if (item->outcome == AUDIT_ANONYMOUS && !a->source->is_confidential) {
-                if (has_contact && response_is_anonymous(r))
-                        item->cause = arena_join(arena, unknown_field_text(r, FIELD_CUSTOMER),
-                                                 TEXT(", although there are contact details"));
-                return item->cause.data ? SIGN_LOST : SIGN_ANONYMOUS;
+        if (item->outcome == AUDIT_ANONYMOUS) {
+                /* A guest with a name was only counted under earlier settings. One with only a comment goes on the review
+                 * list, but still cannot be called. */
+                const bool is_expected = a->source->is_confidential || (r->is_guest && !response_is_anonymous(r));
+                return is_expected ? SIGN_MAX : SIGN_ANONYMOUS;
         }
         if (item->has_other_content)
                 return SIGN_DUPLICATE;
@@ -414,7 +415,7 @@ static AuditSign flagged_response_warning_sign(const Audit *a, AuditItem *item, 
                 return SIGN_SHADOW;
         if (item->outcome == AUDIT_CLOSED || item->outcome == AUDIT_ERASED)
                 return SIGN_CLOSED;
-        const bool was_old = wall_since(item->place.record_time, r->submitted).us > a->source->max_age.us;
+        const bool was_old = response_is_too_old_to_replay(a->source, r->submitted, item->place.record_time);
         return was_old && item->outcome == AUDIT_TOO_OLD ? SIGN_TOO_OLD : SIGN_MAX;
 }
 
@@ -488,7 +489,7 @@ int second_opinion_assess_batch(const Audit *a, Txn *tx, AuditBatch *batch)
                 item->cause = item->fault.data ? arena_join(tx->arena, TEXT("the error is: "), item->fault) : TEXT_NONE;
                 item->is_dissatisfied = is_flagged(item);
                 if (item->is_dissatisfied) {
-                        item->sign = flagged_response_warning_sign(a, item, tx->arena);
+                        item->sign = flagged_response_warning_sign(a, item);
                         item->is_exempt |= item->sign == SIGN_TOO_OLD && is_of_snapshot(a, item, tx->arena);
                         item->kind =
                                 response_group_hash(item->answer.response,

@@ -15,15 +15,13 @@ static const struct {
         [MISSING_DEAD_LETTER] = { "dead_letter", "the record became a dead letter, but is now readable" },
         [MISSING_SOURCE_CHANGED] = { "source_changed",
                                      "the record was skipped before the source's mapping or topic changed" },
-        [MISSING_ID_CONFLICT] = { "id_conflict", "another customer's response has the same ID",
-                                  "Make fields.id unique. Then reload and run audit --repair" },
+        [MISSING_ID_CONFLICT] = { "id_conflict", "an earlier release took the response for another customer's" },
         [MISSING_UNDELIVERED] = { "undelivered", "the case's notifications failed on every channel",
                                   "Fix the channel (see closedloopctl deliveries --failed) and run audit --repair, "
                                   "or assign the "
                                   "case to somebody else" },
         [MISSING_NO_PERSON] = { "no_person", "no notification to a person is queued or scheduled for the case" },
-        [MISSING_ID_REUSED] = { "id_reused", "a new response reuses the ID of a response whose case had ended",
-                                "Set updates, or add a second field to fields.id. Then reload and run audit --repair" },
+        [MISSING_ID_REUSED] = { "id_reused", "an edit was not applied to a response whose case had ended" },
 };
 
 const char *audit_reason_name(AuditReason reason)

@@ -20,7 +20,6 @@ enum {
 
 typedef struct SchemaLookup SchemaLookup;
 typedef struct SourceHealth SourceHealth;
-typedef struct DuplicateBatch DuplicateBatch;
 
 /* How far one partition has been read, and how far the store knows of it. */
 typedef struct Bookmark {
@@ -190,7 +189,6 @@ struct Feed {
         } schemas;
         struct {
                 SourceHealth *sources; /* in the configuration's order */
-                DuplicateBatch *collecting, *comparing;
         } health;
         unsigned ticks;
 
@@ -245,7 +243,6 @@ struct Feed {
         bool reread_needs_schema;
         SchemaRecheck reread_recheck;
         LookBack *back; /* which reads it */
-        Classifier *reread_classifier; /* its own: these answers say nothing of how well a source fits today's messages */
 };
 
 /* bookmark.c */
@@ -285,8 +282,7 @@ void source_health_tick(Feed *f);
 void source_health_count(Feed *f, const Source *source, const char *dead_reason); /* NULL: the record was readable */
 int source_health_dismiss(Feed *f, const Source *source); /* returns how many problems there were */
 void source_health_replayed(Feed *f, const Source *source);
-void source_health_duplicate(Feed *f, Response *r);
-Text source_health_text(const Feed *f, size_t source, NoticeId id, Arena *arena); /* absent: no such problem */
+Text source_health_text(const Feed *f, size_t source, Arena *arena); /* absent: no such problem */
 /* start_time.c: where start = "latest" begins in the source's topic. Stored on first use. */
 int start_time_get(Store *store, const Source *source, WallTime configured_at, WallTime *ret) MUST_CHECK;
 void start_times_record(Store *store, const Config *config);

@@ -97,8 +97,8 @@ static Text misfits_words(const Source *source, const MisfitList *list, bool as_
 Text feed_misfits(const Feed *f, size_t source_index, NoticeId id, Arena *arena)
 {
         const Source *source = &f->config->sources[source_index];
-        if (id == NOTICE_MOSTLY_UNREADABLE || id == NOTICE_ID_CONFLICT)
-                return source_health_text(f, source_index, id, arena);
+        if (id == NOTICE_MOSTLY_UNREADABLE)
+                return source_health_text(f, source_index, arena);
         if (id == NOTICE_PASSED_OVER)
                 return passed_words(f, source, arena);
         const MisfitList list = misfits_select(&f->fits[source_index], id, false);
@@ -157,7 +157,7 @@ static bool passes_over(const Source *source, const Misfit *m)
 {
         return m->what == FIELD_ID || m->what == MISFIT_JUDGED ||
                (m->what == MISFIT_SCORE && !m->is_over) || /* they can still be replayed once a label is added */
-               (m->what == FIELD_CUSTOMER && !m->is_hint && source->anonymous == ANONYMOUS_COUNT);
+               (m->what == FIELD_CUSTOMER && !m->is_hint && source->anonymous != ANONYMOUS_CASE);
 }
 
 static void passed_follow(Feed *f, const Source *source, const Misfit *m)

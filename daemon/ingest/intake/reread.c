@@ -16,6 +16,8 @@ static bool has_room(const Feed *f)
         if (f->reread->look) /* it adds no work, and is needed most while a channel or the database fails */
                 return !f->is_stopping;
         committer_submit(f->committer); /* what the last portion gave */
+        if (observer_is_full(f->classifier->observer))
+                committer_wake(f->committer);
         return committer_can_write(f->committer) && !committer_is_changing(f->committer) && f->is_continued &&
                !f->is_stopping && committer_answers(f->committer) < AGAIN_ANSWERS_MAX &&
                f->ops->messages(f->userdata) < AGAIN_ANSWERS_MAX;
@@ -24,11 +26,12 @@ static bool has_room(const Feed *f)
 static void record_judge(Feed *f, const Record *record)
 {
         KeptResponse answer;
-        const char *reason;
         if (is_of_drill(record))
                 return;
         const SurveyRecord survey_record = { f->config, record->source, &record->place, record->value, clock_wall() };
-        RecordClass judged = classifier_process(f->reread_classifier, &survey_record, &answer, &reason);
+        const Bookmark *b = bookmark_find(f, record->place.topic, record->place.partition);
+        const bool was_read = !offset_was_skipped(&b->at, record->place.offset);
+        RecordClass judged = classifier_replay(f->classifier, &survey_record, was_read, &answer);
         f->reread->judged[judged]++;
         if (!answer.memory)
                 return;
@@ -169,8 +172,6 @@ static const char *look_start(Feed *f, Reread *reread)
                 return "the Kafka client rejected its settings";
         f->reread = reread;
         f->reread_recheck = (SchemaRecheck){ clock_wall() };
-        f->reread_classifier = classifier_new(NULL);
-        f->reread_classifier->keep.growing = f->growing;
         reread->became = (AgainCounts){ 0 };
         return NULL;
 }
@@ -203,14 +204,11 @@ const char *feed_reread(Feed *f, Reread *reread)
 void reread_forget(Feed *f)
 {
         f->back = lookback_free(f->back);
-        f->reread_classifier = classifier_free(f->reread_classifier);
 }
 
 void feed_note_again(Feed *f, const ResponseInput *input)
 {
         const CaseResultKind kind = input->result.kind;
-        if (kind == CASE_RESULT_REPEATED)
-                source_health_duplicate(f, input->kept.response);
         if (!f->reread || !input->kept.is_reread)
                 return;
         AgainCounts *became = &f->reread->became;

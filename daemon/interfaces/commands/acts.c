@@ -138,6 +138,7 @@ static bool act_fill(Request *q, const ActionArgs *a, Act *act)
                 .key = a->key,
                 .expected = q->sequence,
                 .unread_from = a->unread_from,
+                .checks = a->checks,
                 .has_meaning = a->has_meaning,
                 .is_by_former_owner = a->is_by_former_owner,
                 .told_at = q->told_at,

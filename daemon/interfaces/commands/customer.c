@@ -50,6 +50,7 @@ typedef struct Inquiry {
         ErasureIds ids;
         size_t id_capacity;
         FoundLetters letters;
+        FoundWebhooks webhooks;
         Census fields, kept_fields, readers;
         int64_t answers, notes, unsent;
         ForgetState state;
@@ -279,6 +280,17 @@ static void letters_write(const Inquiry *n)
         json_close(w, ']');
 }
 
+static void webhooks_write(const Inquiry *n)
+{
+        JsonWriter *w = &n->q->json;
+        json_field_open(w, "stored_webhooks", '[');
+        for (const FoundWebhook *found = n->webhooks.items; found < n->webhooks.items + n->webhooks.count; found++)
+                json_object(w, J_TEXT("topic", found->row.topic), J_TIME("received_at", found->row.received_at),
+                            J_BOOL("is_theirs", found->is_theirs),
+                            J_TEXT("value", n->is_export ? found->row.value : TEXT_NONE));
+        json_close(w, ']');
+}
+
 /* A name that only occurs in unreadable records may be anybody's. */
 static int name_check(Inquiry *n)
 {
@@ -354,6 +366,8 @@ static int stored_find(Inquiry *n)
                 r = store_review_requests_of_customer(store, customer, n->scratch, &requests);
         if (r >= 0)
                 r = deliveries_find(n, "reviews", requests, r);
+        if (r >= 0)
+                r = erasure_find_webhooks(n->session, n->ids, q->arena, &n->webhooks);
         return r < 0 ? r : erasure_find_letters(n->session, n->ids, q->arena, &n->letters);
 }
 
@@ -441,6 +455,7 @@ static void inquiry_end(const Inquiry *n)
                 n->q->error = ERROR_REFUSED;
         } else if (!n->q->reason.data) {
                 letters_write(n);
+                webhooks_write(n);
                 if (!n->is_export)
                         proof_write(n);
         }

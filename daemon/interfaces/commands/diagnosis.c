@@ -5,8 +5,10 @@
 #include <stdlib.h>
 
 #include "audit/report.h"
+#include "cases/reused_id.h"
 #include "message/wording.h"
 #include "query/query.h"
+#include "rules/response_age.h"
 #include "store/events.h"
 #include "store/grouping.h"
 #include "store/outbox.h"
@@ -104,8 +106,8 @@ static void non_live_mode_explain(const Diagnoser *x, const Case *c)
         }
         if (c->mode == MODE_TOO_OLD)
                 diagnosis_reason_set(x, "too_old",
-                                     "no alert was sent, because the response of %s was older than source.max_age when "
-                                     "it was read; the case is only listed for the catch-all owner",
+                                     "no alert was sent, because the response of %s was too old when it was read "
+                                     "(see source.max_age); the case is only listed for the catch-all owner",
                                      time_format(x, c->submitted_at));
         else
                 diagnosis_reason_set(x, case_mode_text(c->mode),
@@ -272,7 +274,7 @@ CallDiagnosis diagnose_waiting(const Session *session, const ResponseRow *row, W
 
 static void replay_advise(const Diagnoser *x, const Source *source, const Place *place, const char *first)
 {
-        const bool is_too_old = wall_since(x->now, x->d->at).us > source->max_age.us;
+        const bool is_too_old = response_is_too_old_to_replay(source, x->d->at, x->now);
         diagnosis_advice_set(
                 x,
                 arena_textf(x->arena, "%s%s:", first, is_too_old ? " (for an alert, first raise source.max_age)" : "")
@@ -351,6 +353,12 @@ static void unflagged_explain(const Diagnoser *x, AuditOutcome outcome, Response
 
 static void anonymous_explain(const Diagnoser *x, Response *r)
 {
+        if (r->is_guest) {
+                diagnosis_reason_set(
+                        x, "anonymous",
+                        "the response is flagged, but opened no case because it does not say who the customer is");
+                return;
+        }
         diagnosis_reason_set(
                 x, "anonymous", "the response is flagged, but was only counted because it has no customer ID (%s)",
                 r->source->place_of[FIELD_CUSTOMER] ? response_explain_unknown(r, FIELD_CUSTOMER, x->arena).data
@@ -373,14 +381,12 @@ static void unstored_explain(const Diagnoser *x, const AuditItem *item, Response
         else if (item->outcome == AUDIT_ANONYMOUS)
                 diagnosis_reason_set(x, "anonymous",
                                      "the response was only counted, because it has no customer ID and %s at that time",
-                                     r->lacks_customer_id ? "contact details did not replace one"
-                                                          : "source.anonymous was \"count\"");
+                                     r->lacks_customer_id && !r->is_guest ? "contact details did not replace one"
+                                                                          : "source.anonymous was \"count\"");
         else
                 diagnosis_reason_set(
                         x, audit_reason_name(item->reason), "the response is flagged, but has no case: %s",
                         audit_reason_cause(item->outcome == AUDIT_DISMISSED ? MISSING_DEAD_LETTER : item->reason));
-        if (item->reason == MISSING_ID_CONFLICT)
-                advice = "Make source.fields.id unique, reload, then replay the record";
         if (item->reason == MISSING_UNREAD)
                 diagnosis_advice_set(x, "To see the backlog, or why consuming has stopped:", "status");
         else
@@ -396,9 +402,8 @@ static int audit_item_explain(const Diagnoser *x, Session *session, const AuditI
                 return 0;
         }
         /* Look for a stored response even if the current rules would not flag this one, or if it is a duplicate. */
-        int error = -ENOENT;
-        if (item->reason != MISSING_ID_CONFLICT && item->case_number <= 0)
-                error = store_response_find(x->store, r->source->name, r->id, x->arena, &row);
+        Txn tx = txn_new(session, x->arena, x->now);
+        const int error = item->case_number <= 0 ? reused_id_row_find(&tx, r, &row) : -ENOENT;
         if (error < 0 && error != -ENOENT)
                 return error;
         const bool is_stored = error >= 0;
@@ -416,7 +421,8 @@ static int audit_item_explain(const Diagnoser *x, Session *session, const AuditI
                                      "a later part of the response replaced this one and needs no call");
         else
                 unstored_explain(x, item, r);
-        return !is_stored && item->unchecked == AUDIT_UNCLASSIFIED ? review_explain(x, r) : 0;
+        const bool may_be_listed = item->unchecked == AUDIT_UNCLASSIFIED || r->is_guest;
+        return !is_stored && may_be_listed ? review_explain(x, r) : 0;
 }
 
 static int response_explain(const Diagnoser *x, Session *session, Response *r, Text json)

@@ -29,9 +29,10 @@ static int item_write(const PageView *p, const WorkItem *item)
         }
         JsonWriter *w = &p->q->json;
         json_open(w, '{');
-        json_members(w, J_INTEGER("case", c.number), J_WORD("kind", work_kind_text(item->kind)),
+        json_members(w, J_INTEGER("case", c.number), J_WORD("kind", work_rules(item->kind)->name),
                      J_WORD("section", work_section_text(item->section)), J_TIME("due", item->due),
                      J_BOOL("overdue", item->is_overdue), J_TEXT("who", item->who), J_TEXT("what", item->what));
+        json_field_text(w, "substitute", item->substitute);
         if (item->event > 0)
                 json_field_integer(w, "event", item->event);
         json_members(w, J_TEXT("customer", c.customer),

@@ -1,6 +1,8 @@
 #include "commands/reassign.h"
 
 #include "answers.h"
+#include "case/work.h"
+#include "cases/transfer.h"
 #include "query/query.h"
 #include "store/case_scan.h"
 #include "text/name_index.h"
@@ -15,12 +17,23 @@ typedef enum BulkResult {
 
 static const char *const RESULTS[BULK_RESULT_MAX] = { "reassigned", "unchanged", "changed", "refused" };
 
+/* An item of open work that does not move with one of the selected cases. */
+typedef struct SelectedWork {
+        int64_t case_number;
+        int32_t number;
+        WorkKind kind;
+        bool is_referred; /* It stays, and is only listed. */
+        const Act *act;   /* NULL for a referred task, and in a dry run */
+} SelectedWork;
+
 typedef struct BulkRequest {
         Request *q;
         Reassignment request;
         const ActionArgs *args; /* The arguments of `assign --from-owner` or `--territory`, or NULL. */
-        bool has_more;          /* More than REASSIGN_CASES_MAX cases matched. */
+        bool has_more;          /* More than REASSIGN_CASES_MAX cases or items matched. */
         Act *acts;
+        SelectedWork *work;
+        size_t work_count;
 } BulkRequest;
 
 static BulkResult action_result(const Act *act)
@@ -30,6 +43,29 @@ static BulkResult action_result(const Act *act)
         if (act->is_done)
                 return BULK_REASSIGNED;
         return act->is_outdated ? BULK_CHANGED : BULK_REFUSED;
+}
+
+static const char *work_result(const SelectedWork *work)
+{
+        if (work->is_referred)
+                return "stays";
+        return work->act ? RESULTS[action_result(work->act)] : "planned";
+}
+
+static void work_write(const BulkRequest *bulk)
+{
+        JsonWriter *w = &bulk->q->json;
+        int64_t moved = 0;
+        if (bulk->work_count == 0)
+                return;
+        json_field_open(w, "work", '[');
+        for (const SelectedWork *work = bulk->work; work < bulk->work + bulk->work_count; work++) {
+                moved += work->act ? action_result(work->act) == BULK_REASSIGNED : !work->is_referred;
+                json_object(w, J_INTEGER("number", work->case_number), J_INTEGER("event", work->number),
+                            J_WORD("kind", work_rules(work->kind)->name), J_WORD("result", work_result(work)));
+        }
+        json_close(w, ']');
+        json_field_integer(w, "work_reassigned", moved);
 }
 
 /* Writes the results and ends the request. It is the callback of the last action only, because all actions are in
@@ -53,11 +89,13 @@ static void on_bulk_done(void *userdata, Act *last)
                 counts[result]++;
                 json_object(w, J_INTEGER("number", act->case_number), J_WORD("result", RESULTS[result]),
                             J_TEXT("customer", act->customer), J_TEXT("owner", act->after.owner),
-                            J_WORD("reason", act->reason));
+                            J_WORD("reason", act->reason),
+                            J_BOOL("to_delegate", result == BULK_REASSIGNED && act->after.cover.why == COVER_DAY_OFF));
         }
         json_close(w, ']');
         for (BulkResult result = 0; result < BULK_RESULT_MAX; result++)
                 json_field_integer(w, RESULTS[result], counts[result]);
+        work_write(bulk);
         json_members(w, J_TEXT("to", bulk->request.to), J_BOOL("more", bulk->has_more));
         json_close(w, '}');
         if (counts[BULK_CHANGED] + counts[BULK_REFUSED] > 0)
@@ -67,32 +105,52 @@ static void on_bulk_done(void *userdata, Act *last)
         request_end(q);
 }
 
+static Act bulk_action(BulkRequest *bulk, int64_t case_number)
+{
+        return (Act){
+                .kind = EVENT_ASSIGN,
+                .is_bulk = true,
+                .case_number = case_number,
+                .by = bulk->request.by,
+                .to = bulk->request.to,
+                .note = bulk->request.note,
+                .door = bulk->q->door,
+                .caller = bulk->q->caller,
+                .userdata = bulk,
+        };
+}
+
 static void bulk_submit(BulkRequest *bulk)
 {
         Request *q = bulk->q;
         const Reassignment *request = &bulk->request;
+        size_t count = 0;
         q->is_quick = true;
-        bulk->acts = arena_array(q->arena, Act, request->count + 1);
+        bulk->acts = arena_array(q->arena, Act, request->count + bulk->work_count + 1);
         for (size_t i = 0; i < request->count; i++) {
-                bulk->acts[i] = (Act){
-                        .kind = EVENT_ASSIGN,
-                        .is_bulk = true,
-                        .case_number = request->cases[i].number,
-                        .expected = request->cases[i].sequence,
-                        .by = request->by,
-                        .to = request->to,
-                        .note = request->note,
-                        .door = q->door,
-                        .caller = q->caller,
-                        .done = i + 1 == request->count ? on_bulk_done : NULL,
-                        .userdata = bulk,
-                };
-                committer_add(q->backend->committer, INPUT_ACT)->act = &bulk->acts[i];
+                Act *act = &bulk->acts[count++];
+                *act = bulk_action(bulk, request->cases[i].number);
+                act->expected = request->cases[i].sequence;
         }
-        if (request->count > 0)
-                committer_submit(q->backend->committer);
-        else
+        for (size_t i = 0; i < bulk->work_count; i++) {
+                SelectedWork *work = &bulk->work[i];
+                if (work->is_referred)
+                        continue;
+                Act *act = &bulk->acts[count++];
+                *act = bulk_action(bulk, work->case_number);
+                act->from = bulk->args->from_owner;
+                act->event = work->number;
+                work->act = act;
+        }
+        if (count == 0) {
                 on_bulk_done(bulk, NULL);
+                return;
+        }
+
+        bulk->acts[count - 1].done = on_bulk_done;
+        for (size_t i = 0; i < count; i++)
+                committer_add(q->backend->committer, INPUT_ACT)->act = &bulk->acts[i];
+        committer_submit(q->backend->committer);
 }
 
 void cases_reassign(Request *q, const Reassignment *request)
@@ -146,6 +204,7 @@ static void dry_run_write(const BulkRequest *bulk, const Case *cases, WallTime n
                             J_TEXT("customer", c->customer), J_TEXT("owner", c->owner),
                             J_WORD("state", case_state_text(c->state)), J_BOOL("overdue", case_is_overdue(c, now)));
         json_close(w, ']');
+        work_write(bulk);
         json_close(w, '}');
 }
 
@@ -177,6 +236,44 @@ static int territory_cases_find(const BulkRequest *bulk, Store *store, const Sta
         return r < 0 ? r : found.count;
 }
 
+static int case_work_select(BulkRequest *bulk, Store *store, const Case *c)
+{
+        for (size_t i = 0; i < c->follow_ups.count; i++) {
+                const FollowUp *f = &c->follow_ups.items[i];
+                if (!work_is_reassignable(c, f, bulk->args->from_owner))
+                        continue;
+                if (bulk->work_count == REASSIGN_CASES_MAX) {
+                        bulk->has_more = true;
+                        return 0;
+                }
+                const int is_referred = work_is_referred_task(store, bulk->q->arena, c, f);
+                if (is_referred < 0)
+                        return is_referred;
+                bulk->work[bulk->work_count++] =
+                        (SelectedWork){ c->number, f->number, work_kind_of(c, f), is_referred };
+        }
+        return 0;
+}
+
+/* Selects the person's open work on closed cases and on other people's cases. */
+static int other_work_select(BulkRequest *bulk, Store *store)
+{
+        Case *cases;
+        const int count = store_work_with_follow_ups(store, bulk->q->arena, &cases);
+        if (count < 0)
+                return count;
+        bulk->work = arena_array(bulk->q->arena, SelectedWork, REASSIGN_CASES_MAX);
+        for (int i = 0; i < count; i++) {
+                const Case *c = &cases[i];
+                if (c->state != CASE_CLOSED && text_equal(c->owner, bulk->args->from_owner))
+                        continue;
+                const int r = case_work_select(bulk, store, c);
+                if (r < 0)
+                        return r;
+        }
+        return 0;
+}
+
 static void bulk_cases_select(void *userdata, Session *session, WallTime now)
 {
         BulkRequest *bulk = userdata;
@@ -202,6 +299,8 @@ static void bulk_cases_select(void *userdata, Session *session, WallTime now)
         bulk->has_more = count > REASSIGN_CASES_MAX;
         bulk->request.cases = selected;
         bulk->request.count = (size_t)count - bulk->has_more;
+        if (!territory.data && !store_answered(q, session, other_work_select(bulk, store)))
+                return;
         if (bulk->args->plan)
                 dry_run_write(bulk, cases, now);
 }

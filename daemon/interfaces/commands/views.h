@@ -265,8 +265,11 @@ static const char OPENED[] =
 /* Who has mistyped a number sees whose case it was, and how to take it back. */
 static const char ACT[] =
         "{*data}{?to}{*cases}{number:>6} {result:10} {customer:log}{?overdue} (overdue){/}"
+"{?to_delegate}: to {owner:person}, who covers a day off{/}"
 "{?result=changed,refused}: {reason:prose}; its owner is {owner:person}{/}\n{/}"
-"{?only_planned}{planned:+case} would be{;}{reassigned:+case}{/} reassigned to {to:person}"
+"{*work}{number:>6} {result:10} {?result=stays}task that was referred to them (--event {event}){;}{kind}{/}\n{/}"
+"{?only_planned}{planned:+case}{;}{reassigned:+case}{/}{?work_reassigned} and {work_reassigned:+other item}{/}"
+"{?only_planned} would be{/} reassigned to {to:person}"
 "{?more}. Repeat the command to reassign the rest{/}"
 
 "{;}{?done}{?repeated}already recorded: {/}" CASE_NOW
@@ -425,7 +428,7 @@ static const char CHART[] =
 static const char EXPORT[] =
         "{*data}{?is_ambiguous}" AMBIGUOUS("exported") "{;}"
         "Data stored about " SUBJECT ", {at:time}\n" FORGOTTEN_BEFORE SHARED_ID
-        "{?cases|beside|dead_letters}{;}Nothing was found.\n{/}"
+        "{?cases|beside|dead_letters|stored_webhooks}{;}Nothing was found.\n{/}"
         "{?other_matches|other_dead_letters}\nNot included, but possibly the same person\n" OTHER_MATCHES "{/}"
         "{*cases}\n{*case}case {number}: {state}{?outcome}, {outcome}{/}{?cause}, cause {cause}{/}, owner {owner:person}\n{/}"
         "{*responses}{~4}" ANSWER ", submitted {submitted_at:time}{/}\n" STORED_FIELDS "{/}"
@@ -437,16 +440,18 @@ static const char EXPORT[] =
         "messages\n{*deliveries}" DELIVERY_LINE "{/}{/}"
         "{*beside}\n{what}\n{%row}    {@:20} {~}{.}{/}\n{/}{/}"
         "{*dead_letters}\ndead letter {dead_letter} (" PLACE ")\n"
-        "    {?is_theirs}{value}{;}contains their ID, but may belong to somebody else; see v_dead_letter{/}\n{/}{/}{/}";
+        "    {?is_theirs}{value}{;}contains their ID, but may belong to somebody else; see v_dead_letter{/}\n{/}"
+        "{*stored_webhooks}\nwebhook that waits for Kafka ({topic}), received {received_at:time}\n"
+        "    {?is_theirs}{value}{;}contains their ID, but may belong to somebody else{/}\n{/}{/}{/}";
 
 static const char FORGET[] =
         "{*data}{?is_ambiguous}" AMBIGUOUS("erased") "{;}"
         "{~0}{?only_planned}Nothing was changed. This is what erasing " SUBJECT " would do."
-        "{;}{?cases|beside|dead_letters}{?customer}Customer {customer:log}{;}The customer without an ID{/} was erased"
+        "{;}{?cases|beside|dead_letters|stored_webhooks}{?customer}Customer {customer:log}{;}The customer without an ID{/} was erased"
         "{;}Nothing was found for {customer:log}, so nothing was erased. The request was recorded{/}"
         ": {at:time}, requested by {by:log}.{/}{/}\n" FORGOTTEN_BEFORE SHARED_ID
         "{?is_in_files}{~0}NOT FINISHED: a backup is running, or the database is not writable. The erasure will finish automatically. Keep this report, and repeat the command to confirm.{/}\n{/}"
-        "{?cases|beside|dead_letters}\n{?only_planned}Would be erased{;}Erased{/} here\n{;}{?only_planned}\nNothing is stored under this ID.\n{/}{/}"
+        "{?cases|beside|dead_letters|stored_webhooks}\n{?only_planned}Would be erased{;}Erased{/} here\n{;}{?only_planned}\nNothing is stored under this ID.\n{/}{/}"
         "{?cases}  cases         {~}{*cases}number {case.number}{?case.is_anonymous} with ID {case.id}{/}"
         "{?case.state!=closed} ({case.state} until now){/}{,}{/}: "
         "the customer's identity{/}\n"
@@ -456,6 +461,7 @@ static const char FORGET[] =
         "{*cases}{*task_holders}  open task     {~}a commitment or appointment of {.} in case {case.number}; "
         "please tell them{/}\n{/}{/}"
         "{?dead_letters}  dead letters  {~}{*dead_letters}number {dead_letter}{,}{/}{/}\n{/}"
+        "{?stored_webhooks}  webhooks      {~}waiting for Kafka: {*stored_webhooks}received {received_at:time}{,}{/}{/}\n{/}"
         "{*beside}{?is_first}{?is_personal}  other data    {~}{what}{/}\n{/}{/}{/}"
         "{?other_matches|other_dead_letters}\nNOT ERASED, but possibly the same person. If so, repeat the command with:\n" OTHER_MATCHES "{/}"
         "\nKept here\n"
@@ -651,6 +657,7 @@ static const char STATUS[] =
         "{/}"
         "{*webhooks}{~13}webhook      source \"{source}\": {accepted} accepted{?accepted}, the last at {accepted_at}{/}"
         "{?refused}; {refused} REJECTED, the last at {refused_at} ({reason}){/}{/}\n{/}"
+        "{?webhooks_waiting}{~13}webhook      {webhooks_waiting} stored until Kafka takes them, the oldest since {webhooks_since}{/}\n{/}"
         "{*polls}{~13}poll         source \"{source}\": {produced:+record} written to Kafka; "
         "{?polled_at}last complete poll at {polled_at}{;}no complete poll yet{/}{?error}; FAILING, see above{/}"
         "{?retry_at}; paused until {retry_at} at the platform's request{/}{/}\n{/}"

@@ -98,6 +98,14 @@ static int64_t json_member_integer(const JsonValue *object, const char *key)
         return json_integer(json_get(object, text_from(key)), &value) ? value : 0;
 }
 
+static int64_t covered_case_count(const JsonValue *result)
+{
+        int64_t count = 0;
+        for (JsonWalk cases = json_walk(json_get(result, TEXT("cases"))); json_next(&cases);)
+                count += json_is_true(json_get(cases.value, TEXT("to_delegate")));
+        return count;
+}
+
 /* Returns the URL of the case list with the same filters, plus the result parameters that bulk_result_write() reads. */
 static Text result_url(BulkForm *form, const JsonValue *result)
 {
@@ -109,8 +117,9 @@ static Text result_url(BulkForm *form, const JsonValue *result)
                 if (value.len > 0)
                         buffer_putf(&url, "&%s=" TEXT_F, FILTER_KINDS[id].name, TEXT_ARG(value));
         }
-        buffer_putf(&url, "&reassigned=%lld&unchanged=%lld&failed=%zu",
-                    (long long)json_member_integer(result, "reassigned"),
+        const int64_t covered = covered_case_count(result);
+        buffer_putf(&url, "&reassigned=%lld&covered=%lld&unchanged=%lld&failed=%zu",
+                    (long long)(json_member_integer(result, "reassigned") - covered), (long long)covered,
                     (long long)json_member_integer(result, "unchanged"), form->failed);
         return arena_join(arena, buffer_text(&url), buffer_text(&form->skipped));
 }
@@ -172,6 +181,7 @@ int bulk_result_write(const PageView *p)
         json_close(w, ']');
         json_members(w, J_TEXT("new_owner", page_name(p, visit_parameter(v, "to"))),
                      J_INTEGER("reassigned", count_parameter_read(v, "reassigned")),
+                     J_INTEGER("covered", count_parameter_read(v, "covered")),
                      J_INTEGER("unchanged", count_parameter_read(v, "unchanged")),
                      J_INTEGER("omitted", count_parameter_read(v, "failed") - shown));
         json_close(w, '}');

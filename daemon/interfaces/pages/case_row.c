@@ -30,18 +30,18 @@ int page_call_preference_write(const PageView *p, const Case *c, Arena *scratch)
 }
 
 /* Adds the deadline for answering the customer's message, and the time of the next call. */
-static void reply_and_call_times_write(const PageView *p, const Case *c)
+static void reply_and_call_times_write(const PageView *p, const Case *c, Arena *scratch)
 {
-        const FollowUp *reply = follow_up_last(c->follow_ups, FOLLOW_UP_REPLY), *call = NULL;
-        for (size_t i = 0; i < c->follow_ups.count; i++) {
-                const FollowUp *f = &c->follow_ups.items[i];
-                if (work_is_pending_call(c, f) && (!call || wall_before(f->due_at, call->due_at)))
-                        call = f;
-        }
+        const WorkList list = page_case_work(p, c, scratch);
+        const Work *reply = work_find(list, WORK_REPLY), *call = NULL;
+        for (const Work *work = list.items; work < list.items + list.count; work++)
+                if (work_is_timed_call(work) && (!call || wall_before(work->due_at, call->due_at)))
+                        call = work;
+
         json_members(&p->q->json, J_TEXT("answer_by", page_deadline(p, reply ? reply->due_at : WALL_NONE)),
-                     J_BOOL("is_answer_late", reply && wall_before(reply->due_at, p->now)));
+                     J_BOOL("is_answer_late", reply && reply->is_overdue));
         json_members(&p->q->json, J_TEXT("next_call", page_time(p, call ? call->due_at : WALL_NONE)),
-                     J_BOOL("is_appointment", call && call->is_appointment));
+                     J_BOOL("is_appointment", call && call->kind == WORK_APPOINTMENT));
 }
 
 /* Adds the amount that a report has counted for the case. Without one, a user with full access gets the account's
@@ -107,6 +107,6 @@ int list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scra
         json_close(w, ']');
         if (is_comment)
                 return 0;
-        reply_and_call_times_write(p, c);
+        reply_and_call_times_write(p, c, scratch);
         return row->is_full ? page_call_preference_write(p, c, scratch) : 0;
 }

@@ -1,6 +1,7 @@
 /* forms.c - turns the forms of the pages into requests, and runs them. */
 #include "base/clock.h"
 #include "commands/digest.h"
+#include "former_owner_form.h"
 #include "store/promoters.h"
 #include "text/fold.h"
 #include "text/sink.h"
@@ -405,12 +406,19 @@ static void redirect_back(Visit *v)
 {
         const WebRequest *r = v->request;
         const Text seen = visit_parameter(v, "seen");
-        Text query = r->query.len > 0 && text_is_word(r->query, "=.-") ? r->query : TEXT_NONE;
+        Text query = r->query, stale;
+        if (text_starts(query, TEXT("unsaved="))) /* It describes the previous form. */
+                (void)text_split(&query, '&', &stale);
+        if (query.len == 0 || !text_is_word(query, "=.-"))
+                query = TEXT_NONE;
         if (v->link.is_stable && v->kind->is_of_case) /* "saved" makes page_saved_write() show the confirmation. */
                 query = text_is_word(seen, ".-") && seen.len > 0 ? arena_join(r->arena, TEXT("saved&seen="), seen)
                                                                  : TEXT("saved");
         if (v->link.team.data)
                 query = arena_join(r->arena, TEXT("as="), sink_url(r->arena, visit_parameter(v, "as")));
+        if (v->unsaved_action)
+                query = arena_textf(r->arena, "unsaved=%s%s" TEXT_F, v->unsaved_action, query.data ? "&" : "",
+                                    TEXT_ARG(query));
         visit_redirect(v, query.data ? arena_join(r->arena, r->path, TEXT("?"), query) : r->path);
 }
 
@@ -535,7 +543,7 @@ static bool form_amends_without_right(const Visit *v, const JsonValue *page)
 }
 
 /* Checks the posted form against the case's current page data, and runs its actions if they are allowed. If the case
- * has been reassigned since the form was opened, the page is shown again with the new owner. */
+ * has been reassigned since the form was opened, the form becomes a report to the new owner, or is refused. */
 static void form_check_and_run(Request *q)
 {
         Visit *v = q->userdata;
@@ -557,14 +565,14 @@ static void form_check_and_run(Request *q)
                 visit_field_error_add(v, "to", PHRASE("Choose a colleague"));
         else if (is_theirs)
                 conversation_action_check(v, page);
-        closing_form_check(v, page);
-        const bool reports_call =
-                json_get(page, TEXT("call_report")) && text_is(result, "spoke") && v->action_count == 1;
-        if (reports_call)
-                ((ActionArgs *)v->actions[0].arguments)->is_by_former_owner = true;
-        else if (!is_theirs && !v->refused.data && !v->link.team.data)
+        const bool is_report = json_get(page, TEXT("call_report")) && former_owner_form_convert(v);
+        if (is_theirs)
+                closing_form_check(v, page);
+        else if (json_is_true(json_get(page, TEXT("is_forgotten"))))
+                v->refused = text_from(PHRASE("the customer's data was erased"));
+        else if (!is_report && !v->refused.data)
                 v->refused = text_from(PHRASE("the case is now assigned to someone else"));
-        if ((is_theirs || reports_call) && v->errors.len == 0 && !v->refused.data)
+        if (v->errors.len == 0 && !v->refused.data)
                 next_action_run(v);
         else if (q->error)
                 visit_render(q);

@@ -19,8 +19,8 @@ enum {
 
 static bool parameter_is_known(Text name)
 {
-        static const char *const OTHERS[] = { "page",       "export",    "open",   "overdue", "to",
-                                              "reassigned", "unchanged", "failed", "skipped" };
+        static const char *const OTHERS[] = { "page",       "export",  "open",      "overdue", "to",
+                                              "reassigned", "covered", "unchanged", "failed",  "skipped" };
         /* Pages cannot filter by customer ID, because that would reveal who wrote a masked comment. */
         for (FilterId id = 0; id < FILTER_MAX; id++)
                 if (id != FILTER_CUSTOMER && text_is(name, FILTER_KINDS[id].name))

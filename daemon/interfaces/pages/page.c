@@ -16,6 +16,7 @@
 #include "text/grapheme.h"
 #include "text/outside.h"
 #include "txn/situation.h"
+#include "web/web.h"
 
 enum {
         SHOWN_MAX = 50, /* entries of a list */
@@ -26,6 +27,12 @@ enum {
 static Text say(const PageView *p, const char *english)
 {
         return text_from(phrase(p->eyes.language, english));
+}
+
+WorkList page_case_work(const PageView *p, const Case *c, Arena *arena)
+{
+        const Staff staff = query_staff(p->session, p->now);
+        return case_work(c, &staff, arena);
 }
 
 Text page_outcome(const PageView *p, const Case *c)
@@ -150,7 +157,7 @@ static int linked_write(const PageView *p, const Case *c)
         int count = query_linked(p->session, c, p->now, p->q->arena, &linked);
         json_field_open(&p->q->json, "linked", '[');
         for (int i = 0; i < MIN_OF(count, (int)EARLIER_MAX); i++)
-                json_put_text(&p->q->json, wording_linked(p->q->arena, &p->eyes, p->now, &linked[i]));
+                json_put_text(&p->q->json, wording_linked(p->q->arena, &p->eyes, p->reader->id, p->now, c, &linked[i]));
         json_close(&p->q->json, ']');
         return MIN_OF(count, 0);
 }
@@ -272,6 +279,7 @@ static int call_report_form_write(const CasePage *page)
         const int had_work = access_had_work(session_store(p->session), page->c->number, p->reader->id, p->q->arena);
         if (had_work <= 0)
                 return had_work;
+        json_field_text(&p->q->json, "unsaved_action", web_parameter(p->q->arena, p->query, "unsaved"));
         json_field_open(&p->q->json, "call_report", '{');
         page_form_state_write(page, TEXT("reached"));
         page_input_fields_write(p, 0);
@@ -320,6 +328,7 @@ static int case_page_write(const PageView *view, bool with_next)
                      J_BOOL("is_read_only", reads_all && !has_it),
                      J_TEXT("has_it", page_name(p, c->owner)));
         CasePage page = { p, &s, c, events, count, history_end, .has_words = s.role != RECIPIENT_INFORM };
+        page.work = page_case_work(p, c, q->arena);
         r = has_it || reads_all ? body_write(&page) : call_report_form_write(&page);
         if (r >= 0)
                 page_saved_write(&page);

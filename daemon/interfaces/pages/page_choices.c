@@ -32,7 +32,7 @@ static void choice_add(Choices *choices, const char *form)
 
 static bool customer_awaits_reply(const CasePage *page)
 {
-        return follow_up_last(page->c->follow_ups, FOLLOW_UP_REPLY) != NULL;
+        return work_find(page->work, WORK_REPLY) != NULL;
 }
 
 bool page_takes_calls(const CasePage *page)

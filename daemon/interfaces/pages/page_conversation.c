@@ -103,7 +103,7 @@ static bool is_shown_as_unanswered(const CasePage *page, const ConversationEntry
 }
 
 /* Writes the customer's unanswered messages. Returns the sequence number of the first one that it quotes, or 0. */
-static int32_t unanswered_write_get_first_sequence(const CasePage *page, const FollowUp *reply)
+static int32_t unanswered_write_get_first_sequence(const CasePage *page, const Work *reply)
 {
         const PageView *p = page->p;
         const Conversation *all = &page->conversation;
@@ -113,10 +113,11 @@ static int32_t unanswered_write_get_first_sequence(const CasePage *page, const F
         for (size_t i = 0; i < all->count; i++)
                 left += is_shown_as_unanswered(page, &all->entries[i]);
         json_field_open(w, "waiting", '{');
-        json_members(w, J_TEXT("answer_by", page_deadline(p, reply->due_at)),
-                     J_BOOL("is_overdue", wall_before(reply->due_at, p->now)),
+        json_members(w, J_TEXT("answer_by", page_deadline(p, reply->due_at)), J_BOOL("is_overdue", reply->is_overdue),
                      J_BOOL("hides_latest", latest_message_is_hidden_from_team(page)),
                      J_INTEGER("omitted", MAX_OF(left - WAITING_SHOWN, 0)));
+        const Text assignee = party_id(reply->assignee);
+        json_field_text(w, "assignee", text_equal(assignee, page->c->owner) ? TEXT_NONE : page_name(p, assignee));
         json_field_open(w, "items", '[');
         for (size_t i = 0; i < all->count; i++)
                 if (is_shown_as_unanswered(page, &all->entries[i]) && left-- <= WAITING_SHOWN) {
@@ -130,7 +131,7 @@ static int32_t unanswered_write_get_first_sequence(const CasePage *page, const F
 
 static void customer_requests_write(const CasePage *page)
 {
-        const FollowUp *reply = follow_up_last(page->c->follow_ups, FOLLOW_UP_REPLY);
+        const Work *reply = work_find(page->work, WORK_REPLY);
         const EventRow *wish =
                 page->c->state == CASE_OPEN ? events_find_call_preference(page->newest, page->count, false) : NULL;
         const EventRow *timed = wish ? events_find_call_preference(page->newest, page->count, true) : NULL;
@@ -172,7 +173,7 @@ static bool case_accepts_mark(const CasePage *page, EventKind kind)
  * an effect. After staff have answered the message, the buttons remain only if the case can still accept a no. */
 static void mark_buttons_write(const CasePage *page)
 {
-        const bool waits = follow_up_last(page->c->follow_ups, FOLLOW_UP_REPLY);
+        const bool waits = work_find(page->work, WORK_REPLY);
         const bool takes_no = case_accepts_mark(page, EVENT_REJECT);
         if (!(takes_no || (waits && case_accepts_mark(page, EVENT_UNSUBSCRIBE))))
                 return;

@@ -178,6 +178,10 @@ void page_saved_write(const CasePage *page)
                 json_members(w, J_WORD("warning", APPOINTMENT_BLOCKED_WARNING));
         if (last->event.kind == EVENT_DECLINE && page->c->informs_customer)
                 json_members(w, J_WORD("warning", DECLINE_WARNING));
+        if (last->event.kind == EVENT_ASSIGN && last->event.cover.why == COVER_DAY_OFF)
+                json_members(w, J_WORD("warning", CASE_COVERED_WARNING));
+        if (last->event.kind == EVENT_REFER)
+                json_members(w, J_WORD("warning", referral_warning(&p->config->roster, &last->event)));
 }
 
 /* If the case has several responses, loads the comment of this event's response into e->note. The top of the page

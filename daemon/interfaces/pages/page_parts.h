@@ -4,6 +4,7 @@
  * Called:  on a reader connection. */
 #pragma once
 
+#include "case/work.h"
 #include "commands/lists.h"
 #include "query/conversation.h"
 #include "query/query.h"
@@ -57,6 +58,7 @@ typedef struct CasePage {
         int32_t history_end;
         bool has_words;      /* The user may see comments and notes. */
         Text focus;          /* The name of the form that is initially expanded, or absent. */
+        WorkList work;       /* The open work of the case. */
         /* The next two members are set only for a team link, whose page quotes only the customer. */
         const Quotation *quotations; /* The customer's messages that were sent to the team channel. */
         int quotation_count;
@@ -75,6 +77,7 @@ static inline bool case_page_is_cut(const CasePage *page)
 }
 
 /* Defined in page.c: */
+WorkList page_case_work(const PageView *p, const Case *c, Arena *arena);
 Text page_outcome(const PageView *p, const Case *c); /* Returns the case's localized outcome, or its state if it has no outcome. */
 /* Adds the customer's earlier complaints and the response's labelled fields. */
 int page_details_write(const PageView *p, const Case *c, Response *response) MUST_CHECK;

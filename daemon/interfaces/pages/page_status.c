@@ -3,7 +3,7 @@
 #include "case/call_progress.h"
 #include "case/deadline.h"
 #include "case/resolution_history.h"
-#include "case/substitute.h"
+#include "case/work.h"
 #include "cases/actions.h"
 #include "config/taxonomy.h"
 #include "page_parts.h"
@@ -63,12 +63,12 @@ static int help_requests_write(CasePage *page)
         Txn tx = txn_new(p->session, p->q->arena, p->now);
         bool can_answer = false;
         json_field_open(&p->q->json, "help", '[');
-        for (size_t i = 0; i < c->follow_ups.count; i++) {
-                const FollowUp *f = &c->follow_ups.items[i];
-                if (f->kind != FOLLOW_UP_HELP)
+        for (const Work *work = page->work.items; work < page->work.items + page->work.count; work++) {
+                if (work->kind != WORK_HELP)
                         continue;
+                const FollowUp *f = work->follow_up;
                 CaseEvent request = *page_event(page, f->number);
-                request.keeper = f->who;
+                request.keeper = party_id(work->assignee);
                 page_event_write(page, NULL, &request);
                 const int r = help_may_answer(&tx, c, f, request.by, p->reader->id);
                 if (r < 0)
@@ -79,6 +79,26 @@ static int help_requests_write(CasePage *page)
         json_field_bool(&p->q->json, "can_answer", can_answer);
         focus_set_if_unset(page, can_answer, TEXT("answer"));
         return 0;
+}
+
+static bool cover_is_listed_earlier(WorkList list, const Work *work)
+{
+        for (const Work *earlier = list.items; earlier < work; earlier++)
+                if (earlier->cover != COVER_NONE && text_equal(party_id(earlier->assignee), party_id(work->assignee)))
+                        return true;
+        return false;
+}
+
+/* Writes who acts for each assignee who is away or has a day off. */
+static void substitutes_write(const CasePage *page)
+{
+        const PageView *p = page->p;
+        json_field_open(&p->q->json, "covers", '[');
+        for (const Work *work = page->work.items; work < page->work.items + page->work.count; work++)
+                if (work->cover != COVER_NONE && !cover_is_listed_earlier(page->work, work))
+                        json_object(&p->q->json, J_TEXT("who", page_name(p, party_id(work->acting))),
+                                    J_TEXT("assignee", page_name(p, party_id(work->assignee))));
+        json_close(&p->q->json, ']');
 }
 
 /* Writes what the user should read before calling: the customer's answer to "Is it resolved?", the hand-over, and a
@@ -98,6 +118,16 @@ static void notes_before_call_write(const CasePage *page)
                 page_event_write(page, "unread", unread);
 }
 
+/* Returns when the next attempt is due, as My work shows it; unset if that is now, or a planned call stands for it. */
+static WallTime next_attempt_time(const CasePage *page)
+{
+        const PageView *p = page->p;
+        const Work *call = work_find(page->work, WORK_CALL);
+        if (!call || call->is_scheduled)
+                return WALL_NONE;
+        return wall_before(p->now, call->starts_at) ? call->starts_at : WALL_NONE;
+}
+
 /* Writes the pending calls and the next retry. A case can have both a planned call and an appointment with the
  * customer. */
 static void planned_calls_write(const CasePage *page)
@@ -106,38 +136,21 @@ static void planned_calls_write(const CasePage *page)
         const Case *c = page->c;
         const FollowUp *appointment = follow_up_appointment(c->follow_ups, p->now);
         JsonWriter *w = &p->q->json;
-        bool is_planned = false, is_agreed = false;
+        bool is_agreed = false;
         json_field_open(w, "planned", '[');
-        for (size_t i = 0; i < c->follow_ups.count; i++) {
-                const FollowUp *f = &c->follow_ups.items[i];
-                if (!work_is_pending_call(c, f))
+        for (const Work *call = page->work.items; call < page->work.items + page->work.count; call++) {
+                if (!work_is_timed_call(call))
                         continue;
-                const bool is_plan = page_event(page, f->number)->kind == EVENT_PLAN;
-                json_object(w, J_TEXT("due", page_time(p, f->due_at)), J_TEXT("who", page_name(p, f->who)),
-                            J_BOOL("is_plan", is_plan),
-                            J_BOOL("misses_deadline", is_plan && call_would_miss_deadline(c, p->now, f->due_at)));
-                is_planned = true;
+                const bool is_plan = call->kind == WORK_PLANNED_CALL;
+                json_object(w, J_TEXT("due", page_time(p, call->due_at)),
+                            J_TEXT("who", page_name(p, party_id(call->assignee))), J_BOOL("is_plan", is_plan),
+                            J_BOOL("misses_deadline", is_plan && call_would_miss_deadline(c, p->now, call->due_at)));
                 is_agreed |= !is_plan && c->appointments > 0;
         }
         json_close(w, ']');
         json_members(w, J_BOOL("is_agreed", is_agreed),
                      J_TEXT("upcoming", page_time(p, appointment ? appointment->due_at : WALL_NONE)),
-                     J_TEXT("retry",
-                            page_time(p, !is_planned && wall_before(p->now, c->retry_at) ? c->retry_at : WALL_NONE)));
-}
-
-/* Returns whether the commitment is assigned to the user, to one of their groups, or to an absent colleague for whom
- * they substitute. */
-static bool commitment_belongs_to_user(const CasePage *page, const FollowUp *f)
-{
-        const PageView *p = page->p;
-        const Staff staff = query_staff(p->session, p->now);
-        const Party keeper = roster_party(staff.roster, f->who, p->now);
-        if (principal_has_owner_rights(&p->principal, f->who))
-                return true;
-        const Text owner = text_equal(f->who, page->c->owner) ? TEXT_NONE : page->c->owner;
-        const Party stand_in = substitute_find(&staff, keeper, COVERING_CURRENT_WORK, owner, p->q->arena).party;
-        return party_is_somebody(stand_in) && principal_has_owner_rights(&p->principal, party_id(stand_in));
+                     J_TEXT("retry", page_time(p, next_attempt_time(page))));
 }
 
 /* The groups of commitments, in the order in which the page lists them. */
@@ -149,11 +162,13 @@ typedef enum CommitmentRank {
         RANK_MAX,
 } CommitmentRank;
 
-static CommitmentRank commitment_rank(const CasePage *page, const FollowUp *f)
+static CommitmentRank commitment_rank(const CasePage *page, const Work *work)
 {
         const PageView *p = page->p;
-        const bool is_due = zone_day(p->reader->zone, f->due_at) <= zone_day(p->reader->zone, p->now);
-        if (commitment_belongs_to_user(page, f))
+        const bool is_due = zone_day(p->reader->zone, work->due_at) <= zone_day(p->reader->zone, p->now);
+        const bool is_readers = principal_has_owner_rights(&p->principal, party_id(work->assignee)) ||
+                                principal_has_owner_rights(&p->principal, party_id(work->acting));
+        if (is_readers)
                 return is_due ? RANK_READERS_DUE : RANK_READERS;
         return is_due ? RANK_OTHERS_DUE : RANK_OTHERS;
 }
@@ -168,18 +183,19 @@ static bool commitment_is_visible(const CasePage *page, const FollowUp *f)
         return !is_team_summary || principal_has_owner_rights(&p->principal, f->who);
 }
 
-static void commitment_write(CasePage *page, const FollowUp *f, bool is_wanted)
+static void commitment_write(CasePage *page, const Work *work, bool is_wanted)
 {
+        const FollowUp *f = work->follow_up;
         const PageView *p = page->p;
         Arena *arena = p->q->arena;
         JsonWriter *w = &p->q->json;
-        const bool is_own = text_equal(f->who, p->reader->id);
+        const Text assignee = party_id(work->assignee);
         const Text form = arena_textf(arena, "commitment-%d", (int)f->number);
         focus_set_if_unset(page, is_wanted, form);
         json_open(w, '{');
         json_members(w, J_INTEGER("event", f->number), J_TEXT("what", f->what), J_TEXT("due", page_time(p, f->due_at)),
-                     J_BOOL("is_late", wall_before(f->due_at, p->now)), J_TEXT("who", page_name(p, f->who)),
-                     J_BOOL("is_you", is_own),
+                     J_BOOL("is_late", work->is_overdue), J_TEXT("who", page_name(p, assignee)),
+                     J_BOOL("is_you", text_equal(assignee, p->reader->id)),
                      J_TEXT("reschedule", arena_textf(arena, "reschedule-%d", (int)f->number)),
                      J_TEXT("decline", arena_textf(arena, "decline-%d", (int)f->number)));
         page_form_state_write(page, form);
@@ -197,11 +213,11 @@ static void commitments_write(CasePage *page)
         const CommitmentRank wanted = has_case ? RANK_READERS_DUE : RANK_OTHERS_DUE;
         json_field_open(w, "commitments", '[');
         for (CommitmentRank rank = 0; rank < RANK_MAX; rank++)
-                for (size_t i = 0; i < c->follow_ups.count; i++) {
-                        const FollowUp *f = &c->follow_ups.items[i];
-                        if (f->kind == FOLLOW_UP_COMMITMENT && commitment_rank(page, f) == rank &&
-                            commitment_is_visible(page, f))
-                                commitment_write(page, f, rank <= wanted);
+                for (const Work *work = page->work.items; work < page->work.items + page->work.count; work++) {
+                        if (work->kind != WORK_COMMITMENT || !commitment_is_visible(page, work->follow_up))
+                                continue;
+                        if (commitment_rank(page, work) == rank)
+                                commitment_write(page, work, rank <= wanted);
                 }
         json_close(w, ']');
         json_field_bool(w, "commitments_first", c->state != CASE_OPEN || text_starts(page->focus, TEXT("commitment-")));
@@ -269,6 +285,15 @@ static bool has_new_response_since_contact(const CasePage *page)
         return false;
 }
 
+/* Returns whether something remains to be done for the customer, before the case should be closed. */
+static bool customer_awaits_work(WorkList list)
+{
+        for (const Work *work = list.items; work < list.items + list.count; work++)
+                if (work_is_timed_call(work) || work->kind == WORK_COMMITMENT || work->kind == WORK_REPLY)
+                        return true;
+        return false;
+}
+
 void page_deadlines_and_calls_write(const CasePage *page)
 {
         dates_and_deadlines_write(page);
@@ -285,6 +310,7 @@ int page_status_write(CasePage *page)
                 const int r = help_requests_write(page);
                 if (r < 0)
                         return r;
+                substitutes_write(page);
                 notes_before_call_write(page);
                 page_reply_section_write(page);
                 late_contact_time_question_write(page);
@@ -293,9 +319,7 @@ int page_status_write(CasePage *page)
                 closing_details_write(page);
         commitments_write(page);
 
-        const bool waits = follow_up_last(c->follow_ups, FOLLOW_UP_COMMITMENT) ||
-                           follow_up_last(c->follow_ups, FOLLOW_UP_CALL) ||
-                           follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
+        const bool waits = customer_awaits_work(page->work);
         focus_set_if_unset(page, c->state != CASE_OPEN && has_new_response_since_contact(page), TEXT("reopen"));
         focus_set_if_unset(page, !waits && (c->state == CASE_CONTACTED || c->mode == MODE_UNIT), TEXT("close"));
         return 0;

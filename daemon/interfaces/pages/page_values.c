@@ -20,14 +20,23 @@ Text page_time_input_value(const PageView *p, WallTime t)
                            local.minute);
 }
 
+/* Once an appointment has met the deadline, a time is named only when the call has become overdue after all. */
+static WallTime shown_call_due_time(const Case *c, CallProgress progress, WallTime now)
+{
+        if (progress.stage == CALL_STAGE_MAX || progress.stage == CALL_APPOINTMENT_AHEAD)
+                return WALL_NONE;
+        if (!progress.is_deadline_met)
+                return c->window_ends_at;
+        return case_is_overdue(c, now) ? call_due_at(c) : WALL_NONE;
+}
+
 void page_call_due_write(const PageView *p, const Case *c)
 {
         const CallProgress progress = call_progress(c, p->now);
         const bool is_ahead = progress.stage == CALL_APPOINTMENT_AHEAD;
-        const bool awaits_call = progress.stage != CALL_STAGE_MAX;
-        const bool names_deadline = awaits_call && !is_ahead && !progress.is_deadline_met;
-        json_members(&p->q->json, J_TEXT("ends", page_deadline(p, names_deadline ? c->window_ends_at : WALL_NONE)),
-                     J_BOOL("has_ended", names_deadline && wall_before(c->window_ends_at, p->now)),
+        const WallTime due_at = shown_call_due_time(c, progress, p->now);
+        json_members(&p->q->json, J_TEXT("ends", page_deadline(p, due_at)),
+                     J_BOOL("has_ended", wall_is_set(due_at) && wall_before(due_at, p->now)),
                      J_TEXT("appointment_at", page_time(p, is_ahead ? progress.appointment_at : WALL_NONE)),
                      J_TEXT("appointment_result", call_wording_appointment(c, &p->eyes, p->now, p->q->arena)));
 }

@@ -61,7 +61,7 @@ void page_work_kind_and_due_write(const PageView *p, const WorkItem *item, const
 {
         const bool is_due_by_deadline = c->state == CASE_OPEN && !wall_is_set(c->agreed_at);
         const WallTime deadline = is_due_by_deadline ? c->window_ends_at : WALL_NONE;
-        json_members(&p->q->json, J_WORD("kind", work_kind_text(item->kind)), J_TEXT("due", page_time(p, item->due)),
+        json_members(&p->q->json, J_WORD("kind", work_rules(item->kind)->name), J_TEXT("due", page_time(p, item->due)),
                      J_TEXT("due_by", page_deadline(p, item->due)), J_BOOL("is_overdue", item->is_overdue),
                      J_BOOL("is_later", item->section == WORK_LATER), J_BOOL("is_planned", item->event > 0),
                      J_TEXT("deadline", page_deadline(p, deadline)),

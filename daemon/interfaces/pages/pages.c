@@ -140,7 +140,7 @@ static const WebRoute ROUTES[] = {
         PAGE("/story/", true, story_page, PAGE_STORY_HTML, "reports", .resolve = link_resolve_digest,
              .is_long = true),
         PAGE("/board/", true, board_page, PAGE_BOARD_HTML, "team", .name = "team", .rows = "territories",
-             .is_long = true),
+             .post = outcome_check_form_post, .is_long = true),
         PAGE("/queue/", false, team_queue_page, PAGE_QUEUE_HTML, "team"),
         PAGE("/rep/", false, rep_page, PAGE_REP_HTML, "results", .is_long = true),
         PAGE("/absence/", true, absence_page, PAGE_ABSENCE_HTML, "absence", .post = absence_form_post),

@@ -2,6 +2,7 @@
 
 #include <errno.h>
 
+#include "access/link.h"
 #include "page_parts.h"
 #include "web/web.h"
 
@@ -51,8 +52,12 @@ static int row_write(const PageView *p, const WorkRow *work, Text person)
         int r = store_case_load(session_store(p->session), item->case_number, scratch, &c);
         if (r < 0)
                 return r;
-        /* For a commitment in another team's case, grant the same access as the link in its reminder does. */
-        if (access_decide(&p->principal, OPERATION_SETTLE, &c) != ACCESS_NONE)
+        /* For work in another team's case, grant the same access as the link in its notification does. */
+        const WorkList all = page_case_work(p, &c, scratch);
+        const Work *request = work_find(all, WORK_HELP);
+        if (item->kind == WORK_HELP && request && work_belongs_to(request, p->principal.person))
+                view.principal.covered_case = c.number;
+        if (principal_has_part_in_work(&p->principal, all))
                 view.principal.linked_case = c.number;
         r = list_row_load(&view, &(CaseHit){ .number = c.number, .c = &c }, scratch, &row);
         json_open(w, '{');
@@ -60,6 +65,7 @@ static int row_write(const PageView *p, const WorkRow *work, Text person)
         json_members(
                 w, J_INTEGER("case", c.number), J_TEXT("who", page_name(p, person)),
                 J_TEXT("what", r >= 0 && (!has_words || row.is_full) ? page_work_excerpt(item, scratch) : TEXT_NONE));
+        json_field_text(w, "substitute", item->substitute.data ? page_name(p, item->substitute) : TEXT_NONE);
         if (r >= 0) {
                 page_other_work_write(p, work, &c, row.is_full);
                 r = list_row_write(p, &row, false, scratch);

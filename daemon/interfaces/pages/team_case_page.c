@@ -120,6 +120,7 @@ int team_case_page(const PageView *view)
         const Case *c = &s.outlook.c;
         const bool is_shown = level != ACCESS_NONE && !case_is_forgotten(c);
         CasePage page = { &p, &s, c, events, count, INT32_MAX, .has_words = level == ACCESS_FULL };
+        page.work = page_case_work(&p, c, p.q->arena);
         JsonWriter *w = &p.q->json;
         json_open(w, '{');
         json_members(w, J_BOOL("is_team", true), J_INTEGER("number", c->number), J_INTEGER("sequence", c->sequence),

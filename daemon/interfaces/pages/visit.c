@@ -174,6 +174,12 @@ static bool has_team_channel(const Config *config)
         return false;
 }
 
+/* A request for a new link is the only POST to a staff page that has nothing to save. */
+static bool visit_posts_form(const Visit *v)
+{
+        return v->kind && v->request->is_post && !text_is(web_field(v->request, "result"), "new-link");
+}
+
 /* Responds with the section `what` of link.html. */
 static void notice_respond(Visit *v, unsigned status, const char *what, Text bad_filter, Text page)
 {
@@ -185,7 +191,8 @@ static void notice_respond(Visit *v, unsigned status, const char *what, Text bad
         json_members(&w, J_BOOL(what, true), J_TEXT("bad_filter", bad_filter), J_TEXT("own_token", current_page_url(v)),
                      J_RAW("page", page), J_BOOL("is_incomplete", v->request->is_post),
                      J_TEXT("email", web_field(v->request, "email")), J_BOOL("is_team", v->kind && v->kind->is_of_team),
-                     J_BOOL("has_team_channel", has_team_channel(v->config)));
+                     J_BOOL("has_team_channel", has_team_channel(v->config)),
+                     J_BOOL("has_unsaved_form", visit_posts_form(v)));
         json_close(&w, '}');
         template_respond(v, status, PAGE_LINK_HTML, buffer_text(&b));
 }
@@ -257,8 +264,8 @@ Text visit_parameter(const Visit *v, const char *name)
 /* Adds the data of part-period.html: the named periods, and the URL parameters to keep when the user selects one. */
 static void period_control_write(const Visit *v, JsonWriter *w)
 {
-        static const char *const DROPPED[] = { "period",     "from",      "until",  "to",
-                                               "reassigned", "unchanged", "failed", "skipped" };
+        static const char *const DROPPED[] = { "period",  "from",      "until",  "to",     "reassigned",
+                                               "covered", "unchanged", "failed", "skipped" };
         json_field_open(w, "period_control", '{');
         json_field_open(w, "choices", '[');
         for (const FilterChoice *choice = FILTER_KINDS[FILTER_PERIOD].choices; choice->value; choice++)

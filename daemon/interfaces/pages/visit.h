@@ -52,6 +52,7 @@ struct Visit {
         Text form; /* The name of the case page's form that was posted. */
         Buffer errors; /* The field errors, as elements of a JSON array: {"field", "text"}. */
         Text refused;  /* The reason why an action was refused, or absent. */
+        const char *unsaved_action; /* The command that a former owner's report only describes, such as "close", or NULL. */
         struct ListDownload *download;
         const char *headers[6]; /* Additional response headers, as alternating names and values. */
         size_t header_count;
@@ -120,6 +121,9 @@ void rating_form_post(Visit *v);
 void review_form_post(Visit *v);
 /* Handles a form on "My work": opens a review's case, or records an absence. */
 void own_form_post(Visit *v);
+
+/* Defined in team_outcomes.c: */
+void outcome_check_form_post(Visit *v);
 
 /* Defined in absence_page.c: */
 int absence_page(const PageView *p) MUST_CHECK;

@@ -49,39 +49,44 @@ static void item_add(const PageView *p, WorkQueue *list, WorkItem item)
         list->items[list->count++] = item;
 }
 
-static void task_add_if_visible(const PageView *p, const Case *c, FollowUp *f, bool is_of_company, TeamTasks *tasks)
+/* Returns the list on which the item belongs, or NULL. */
+static WorkQueue *task_list_for(const Work *work, TeamTasks *tasks)
 {
-        const Case with_only_this = { .owner = c->owner, .follow_ups = { f, 1 } };
-        if (f->kind == FOLLOW_UP_COMMITMENT && wall_before(f->due_at, p->now) &&
-            (is_of_company || access_decide(&p->principal, OPERATION_SETTLE, &with_only_this) != ACCESS_NONE))
-                item_add(p, &tasks->commitments,
-                         (WorkItem){ c->number, WORK_COMMITMENT, .due = f->due_at, .is_overdue = true, .who = f->who,
-                                     .what = f->what });
-        if (f->kind == FOLLOW_UP_HELP &&
-            (is_of_company || access_decide(&p->principal, OPERATION_ACT, c) != ACCESS_NONE))
-                item_add(p, &tasks->requests,
-                         (WorkItem){ c->number, WORK_HELP, .due = f->due_at, .event = f->number, .who = c->owner,
-                                     .severity = c->severity });
-        if (f->kind == FOLLOW_UP_REPLY &&
-            (is_of_company || access_decide(&p->principal, OPERATION_ACT, c) != ACCESS_NONE))
-                item_add(p, &tasks->replies,
-                         (WorkItem){ c->number, WORK_REPLY, .due = f->due_at,
-                                     .is_overdue = wall_before(f->due_at, p->now), .event = f->number, .who = f->who });
+        if (work->kind == WORK_HELP)
+                return &tasks->requests;
+        if (work->kind == WORK_REPLY)
+                return &tasks->replies;
+        return work->kind == WORK_COMMITMENT && work->is_overdue ? &tasks->commitments : NULL;
 }
 
-/* Writes a task. For a help request or customer message it loads the event, which alone has the text and the name of
- * whoever asked for help. */
+/* An item is on the page of its assignee's managers. The case's managers see it too, except a request for help, which
+ * is for whoever was asked. */
+static bool task_is_visible(const PageView *p, const Case *c, const Work *work)
+{
+        const Principal *reader = &p->principal;
+        if (work_belongs_to(work, reader->person) || principal_supervises(reader, party_id(work->assignee)))
+                return true;
+        return work->kind != WORK_HELP && access_decide(reader, OPERATION_ACT, c) != ACCESS_NONE;
+}
+
+static void case_tasks_add(const PageView *p, const Case *c, bool is_of_company, TeamTasks *tasks)
+{
+        const WorkList all = page_case_work(p, c, p->q->arena);
+        for (const Work *work = all.items; work < all.items + all.count; work++) {
+                WorkQueue *list = task_list_for(work, tasks);
+                if (!list || !(is_of_company || task_is_visible(p, c, work)))
+                        continue;
+                WorkItem item = work_item_new(c, work);
+                if (work->kind == WORK_HELP) /* It counts in the row of the rep who needs help. */
+                        item.who = c->owner;
+                item_add(p, list, item);
+        }
+}
+
 static int task_write(const PageView *p, WorkItem item)
 {
-        EventRow *asked = NULL;
-        const int count = item.event > 0 ? store_events_after(session_store(p->session), item.case_number,
-                                                              item.event - 1, 1, p->q->arena, &asked)
-                                         : 0;
-        if (count > 0) {
-                item.who = item.kind == WORK_HELP ? asked->event.by : item.who;
-                item.what = asked->event.note;
-        }
-        return count < 0 ? count : team_item_write(p, &item, item.who);
+        const int r = work_item_load_text(session_store(p->session), p->q->arena, &item);
+        return r < 0 ? r : team_item_write(p, &item, item.who);
 }
 
 int team_tasks_find(const PageView *p, bool is_of_company, TeamTasks *ret)
@@ -90,8 +95,7 @@ int team_tasks_find(const PageView *p, bool is_of_company, TeamTasks *ret)
         const int count = store_work_with_follow_ups(session_store(p->session), p->q->arena, &cases);
         *ret = (TeamTasks){ 0 };
         for (int i = 0; i < count; i++)
-                for (size_t j = 0; j < cases[i].follow_ups.count; j++)
-                        task_add_if_visible(p, &cases[i], &cases[i].follow_ups.items[j], is_of_company, ret);
+                case_tasks_add(p, &cases[i], is_of_company, ret);
         WorkQueue *const lists[] = { &ret->commitments, &ret->requests, &ret->replies };
         for (size_t i = 0; i < COUNT_OF(lists); i++)
                 if (lists[i]->count > 1)
@@ -195,14 +199,10 @@ static bool row_is_idle(const OwnerRow *row)
         return row->load.cases == 0 && urgent_item_count(row) == 0;
 }
 
-static void queue_counts_write(JsonWriter *w, const WorkQueue *queue, Text owner)
+static void queue_counts_write(JsonWriter *w, const WorkQueue *queue)
 {
-        int64_t attempts = 0;
-        for (size_t i = 0; i < queue->count; i++)
-                if (queue->items[i].kind != WORK_COMMITMENT && text_equal(queue->items[i].who, owner))
-                        attempts += queue->items[i].attempts;
         json_members(w, J_INTEGER("now", queue->counts[WORK_NOW]), J_INTEGER("later", queue->counts[WORK_LATER]),
-                     J_INTEGER("outcomes", queue->counts[WORK_OUTCOME]), J_INTEGER("attempts", attempts));
+                     J_INTEGER("outcomes", queue->counts[WORK_OUTCOME]), J_INTEGER("attempts", queue->attempts));
 }
 
 /* Writes one owner's row. `queue` is the owner's work queue for an export, and otherwise NULL. */
@@ -219,7 +219,7 @@ static void row_write(const PageView *p, const OwnerRow *row, Fold fold, bool ha
                      J_BOOL("has_page", has_page), J_BOOL("is_person", is_person),
                      J_BOOL("is_away", absence_at(session_absences(p->session), id, p->now) != NULL));
         if (queue && is_person)
-                queue_counts_write(w, queue, id);
+                queue_counts_write(w, queue);
         json_close(w, '}');
 }
 

@@ -6,15 +6,10 @@
 
 static const char DIGITS[] = "0123456789";
 
-/* Currencies are listed explicitly, because the words in "5 MIO" and "2 DAY" look like ISO 4217 codes too. */
-static const char CURRENCIES[] =
-        "aed|ars|aud|bhd|brl|cad|chf|clp|cny|cop|czk|dkk|egp|eur|gbp|hkd|huf|idr|ils|inr|jod|jpy|krw|kwd|mad|mxn|"
-        "myr|ngn|nok|nzd|omr|pen|php|pln|qar|ron|sar|sek|sgd|thb|tnd|try|usd|zar|euro|euros|dollar|dollars|"
-        "pounds|pesos|reais|kr|kr.|fr.|r$|us$|a$|c$|ca$|au$|mx$|ريال|درهم|جنيه|ر.س|د.ا";
-
 /* The sign and currency found before or after the digits of a number. */
 typedef struct Affixes {
         bool is_negative, has_currency;
+        CurrencySet currencies;
 } Affixes;
 
 static bool affix_read(Text affix, Affixes *a)
@@ -29,8 +24,10 @@ static bool affix_read(Text affix, Affixes *a)
         if (rest.len == 0)
                 return true;
         a->has_currency = true;
-        return spelling_is_one_of(rest, CURRENCIES) ||
-               (uc_is_property_currency_symbol(text_next(&rest).code) && rest.len == 0);
+        const CurrencySet named = currencies_named(rest);
+        /* In "$ 5 CAD", the code says which dollar is meant. */
+        a->currencies = a->currencies & named ? a->currencies & named : named;
+        return named != 0;
 }
 
 /* Accepts plain digits, or groups of three with one kind of separator. Indian numbers have groups of two before the
@@ -103,7 +100,7 @@ bool number_parse(Text text, Number *ret)
             !digits_parse_both_interpretations((Text){ plain.data + first, end - first }, &n))
                 return false;
         double sign = affixes.is_negative ? -1 : 1;
-        *ret = (Number){ sign * (affixes.has_currency ? n.grouped : n.decimal), sign * n.grouped };
+        *ret = (Number){ sign * (affixes.has_currency ? n.grouped : n.decimal), sign * n.grouped, affixes.currencies };
         return true;
 }
 

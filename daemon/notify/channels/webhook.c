@@ -107,7 +107,9 @@ static void case_values_put(const Delivery *d, Arena *arena, Text *values)
         values[BODY_CLOSED_AT] = time_value(c->closed_at, arena);
         values[BODY_OWNER_ID] = c->owner;
         values[BODY_OWNER_NAME] = owner ? owner->name : c->owner;
-        values[BODY_OWNER_EMAIL] = owner ? owner->email : TEXT_NONE;
+        /* A removed row's address is remembered only to recognise the person in settings. */
+        const bool has_row = owner && roster_person_last(&d->about->config->roster, owner->id, WALL_NEVER);
+        values[BODY_OWNER_EMAIL] = has_row ? owner->email : TEXT_NONE;
         values[BODY_CASE_URL] = case_url(d->about, arena);
 }
 

@@ -191,7 +191,8 @@ static const FollowUp *alert_appointment(const Delivery *d)
                                     ? follow_up_last(c->follow_ups, FOLLOW_UP_CALL)
                                     : NULL;
         const bool is_theirs = f && f->is_appointment && text_equal(f->who, c->owner);
-        return is_theirs && wall_before(d->due_at, f->due_at) && wall_before(f->due_at, c->paused_until) ? f : NULL;
+        const WallTime sent_at = wall_add(d->due_at, d->about->delay);
+        return is_theirs && wall_before(wall_later(d->due_at, sent_at), f->due_at) && wall_before(f->due_at, c->paused_until) ? f : NULL;
 }
 
 /* A room hears of each call in the same words. */
@@ -294,7 +295,8 @@ static Facts facts_of(const Delivery *d, WallTime now, Arena *arena)
 {
         /* The minute for which a backlog is gathered does not explain a delay of days. */
         const Delivery *first = d->about->list ? d->about->list->shown[0] : d;
-        Hold hold = delivery_is_held_up_by_outage(first) && first->hold == HOLD_STORM ? HOLD_NONE : delivery_hold(d);
+        const bool is_backlog = delivery_is_held_up_by_outage(first) || (d->about->list && first->late.us >= SPAN_HOUR.us);
+        Hold hold = is_backlog && first->hold == HOLD_STORM ? HOLD_NONE : delivery_hold(d);
         const bool is_on_schedule = hold == HOLD_MORNING && d->about->reader && d->about->reader->gets_daily_summary;
         Text link = delivery_link(d, arena);
         return (Facts){

@@ -90,6 +90,11 @@ Text country_code(Countries *countries, Text name)
         return name_index_find(countries->codes, name);
 }
 
+Text country_name(Text code, Arena *arena)
+{
+        return icu_display_name(uloc_getDisplayCountry, "en", arena_join(arena, TEXT("_"), code), arena);
+}
+
 static bool zones_have_same_offsets(const Zone *a, const Zone *b, WallTime now)
 {
         for (int64_t quarter = 0; quarter < 4; quarter++) {
@@ -100,8 +105,7 @@ static bool zones_have_same_offsets(const Zone *a, const Zone *b, WallTime now)
         return true;
 }
 
-/* A line of the table has a code, coordinates and a zone, separated by tabs. */
-bool country_may_use_zone(Countries *countries, Text code, const Zone *zone, WallTime now)
+static Text zone_table_load(Countries *countries)
 {
         if (!countries->zones) {
                 countries->zones = zone_cache_new(countries->arena, NULL);
@@ -109,14 +113,57 @@ bool country_may_use_zone(Countries *countries, Text code, const Zone *zone, Wal
                               &countries->zone_table) < 0)
                         countries->zone_table = TEXT_NONE;
         }
-        bool is_known = false;
-        for (Text rest = countries->zone_table, line, cell; text_split(&rest, '\n', &line);) {
-                const Zone *own;
-                if (!text_split(&line, '\t', &cell) || !text_is_in_any_case(cell, code.data))
+        return countries->zone_table;
+}
+
+/* A line of the table has a code, coordinates and a zone, separated by tabs. */
+static bool zone_table_next(Text *rest, Text *ret_code, Text *ret_zone)
+{
+        for (Text line, coordinates; text_split(rest, '\n', &line);) {
+                if (text_starts(line, TEXT("#")) || !text_split(&line, '\t', ret_code))
                         continue;
-                Text coordinates;
-                const bool has_zone = text_split(&line, '\t', &coordinates) && text_split(&line, '\t', &cell);
-                if (!has_zone || zone_load(countries->zones, cell, &own) < 0)
+                if (text_split(&line, '\t', &coordinates) && text_split(&line, '\t', ret_zone))
+                        return true;
+        }
+        return false;
+}
+
+static Text zone_table_find(Countries *countries, Text name)
+{
+        for (Text rest = zone_table_load(countries), code, zone; zone_table_next(&rest, &code, &zone);)
+                if (text_equal(zone, name))
+                        return arena_lower(countries->arena, code);
+        return TEXT_NONE;
+}
+
+/* Returns whether the name is the zone's own, apart from case and spaces, and is no abbreviation such as "CET". */
+static bool name_is_of_place(Text written, const Zone *zone, Arena *arena)
+{
+        const bool is_abbreviation = !memchr(zone->name.data, '/', zone->name.len) && text_ends(zone->name, TEXT("T"));
+        Buffer b = buffer_in(arena);
+        for (size_t i = 0; i < written.len; i++)
+                buffer_put_char(&b, written.data[i] == ' ' ? '_' : written.data[i]);
+        return !is_abbreviation && names_match(buffer_text(&b), zone->name);
+}
+
+Text country_of_zone(Countries *countries, Text zone_name)
+{
+        const Zone *zone;
+        if (!zone_table_load(countries).data || zone_find(countries->zones, zone_name, &zone) < 0)
+                return TEXT_NONE;
+        if (!name_is_of_place(zone_name, zone, countries->arena))
+                return TEXT_NONE;
+        /* The name comes before its link, because tzdata may link Europe/Oslo to Europe/Berlin. */
+        const Text code = zone_table_find(countries, zone->name);
+        return code.data ? code : zone_table_find(countries, zone_link_target(countries->zones, zone->name));
+}
+
+bool country_may_use_zone(Countries *countries, Text code, const Zone *zone, WallTime now)
+{
+        bool is_known = false;
+        for (Text rest = zone_table_load(countries), listed, name; zone_table_next(&rest, &listed, &name);) {
+                const Zone *own;
+                if (!text_is_in_any_case(listed, code.data) || zone_load(countries->zones, name, &own) < 0)
                         continue;
                 if (zones_have_same_offsets(own, zone, now))
                         return true;

@@ -24,6 +24,7 @@ typedef struct PersonKey {
         Text key;
         NameForm form;
         const Person *person;
+        Text written; /* The ID, name or address from which the key was made. */
 } PersonKey;
 
 struct PersonIndex {
@@ -58,10 +59,17 @@ static void keys_add(PersonIndex *index, const Person *p, Text text, NameForm fo
         for (size_t first = 0; first < words.count && (first == 0 || form == FORM_NAME); first++) {
                 Text key = arena_text(arena, key_from_words(&words, first, words.count, scratch));
                 index->keys = arena_grow(arena, index->keys, index->count, &index->capacity, sizeof(PersonKey));
-                index->keys[index->count++] = (PersonKey){ key, first == 0 ? form : FORM_ROTATED, p };
+                index->keys[index->count++] = (PersonKey){ key, first == 0 ? form : FORM_ROTATED, p, text };
         }
         if (form == FORM_NAME && words.count > 0)
                 name_index_add(index->given_names, words.list[0].key, p->id);
+}
+
+/* An event keeps the name under which it was entered. */
+static void former_keys_add(PersonIndex *index, const Person *p, TextList former, NameForm form, Arena *arena)
+{
+        for (size_t i = 0; i < former.count; i++)
+                keys_add(index, p, former.texts[i], form, arena);
 }
 
 static int key_order(const void *a, const void *b)
@@ -78,6 +86,9 @@ PersonIndex *person_index_new(const Roster *roster, Arena *arena)
                 keys_add(index, p, p->id, FORM_ID, arena);
                 keys_add(index, p, p->name, FORM_NAME, arena);
                 keys_add(index, p, p->email, FORM_ADDRESS, arena);
+                former_keys_add(index, p, p->former_ids, FORM_ID, arena);
+                former_keys_add(index, p, p->former_names, FORM_NAME, arena);
+                former_keys_add(index, p, p->former_addresses, FORM_ADDRESS, arena);
         }
         if (index->count > 1)
                 qsort(index->keys, index->count, sizeof(PersonKey), key_order);
@@ -99,6 +110,9 @@ static const PersonKey *employed_person_key_next(const PersonSearch *s, Text key
 
 static bool has_address(const Person *p, Text address)
 {
+        for (size_t i = 0; i < p->former_addresses.count; i++)
+                if (email_addresses_match(address, p->former_addresses.texts[i]))
+                        return true;
         return p->email.len > 0 && text_is_in_any_case(address, p->email.data);
 }
 
@@ -123,7 +137,7 @@ static bool begins_with_id(const PersonSearch *s, Text id, size_t words)
 static unsigned key_rank(const PersonSearch *s, const PersonKey *k)
 {
         const IcsEvent *e = s->event;
-        Text written = k->form == FORM_ADDRESS ? k->person->email : k->person->name;
+        Text written = k->form == FORM_ID ? k->person->name : k->written;
         bool is_exact = folded_contains(text_fold(s->scratch, e->summary), text_fold(s->scratch, written));
         return 1 + 8U * k->form + 4U * is_exact + 2U * has_address(k->person, e->organizer) +
                has_address(k->person, e->attendee);
@@ -136,10 +150,10 @@ static bool person_find_by_words(const PersonSearch *s, size_t first, size_t cou
         Text key = key_from_words(&s->title, first, count, s->scratch);
         unsigned best = 0;
         for (const PersonKey *k = employed_person_key_next(s, key, NULL); k; k = employed_person_key_next(s, key, k)) {
-                if (k->form == FORM_ID && (first > 0 || !begins_with_id(s, k->person->id, count)))
+                if (k->form == FORM_ID && (first > 0 || !begins_with_id(s, k->written, count)))
                         continue;
                 unsigned rank = key_rank(s, k);
-                if (rank >= best)
+                if (rank > best || (rank == best && k->person != *ret))
                         *ret = rank > best ? k->person : NULL;
                 best = MAX_OF(best, rank);
         }
@@ -154,7 +168,7 @@ static const Person *person_of_address(const PersonSearch *s, Text address)
         for (const PersonKey *k = employed_person_key_next(s, key, NULL); k; k = employed_person_key_next(s, key, k)) {
                 if (k->form != FORM_ADDRESS || !has_address(k->person, address))
                         continue;
-                if (found)
+                if (found && found != k->person)
                         return NULL;
                 found = k->person;
         }

@@ -387,6 +387,18 @@ int zone_load(ZoneCache *cache, Text name, const Zone **ret)
         return l->error;
 }
 
+Text zone_link_target(const ZoneCache *cache, Text name)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(NAMES_BYTES_MAX / 4);
+        Text rest, other, target;
+        if (names_open(cache, scratch, &rest) < 0)
+                return TEXT_NONE;
+        while (names_next(&rest, &other, &target))
+                if (target.data && text_equal(other, name))
+                        return arena_text(cache->arena, target);
+        return TEXT_NONE;
+}
+
 /* ---- "Did you mean" ---- */
 
 static Text after_slash(Text name)

@@ -5,6 +5,7 @@
 #include "config/condition_check.h"
 #include "config/known_people.h"
 #include "config/roster_load.h"
+#include "config/vacancies.h"
 
 /* Why somebody has to be reachable: the first reason found, a row of people.csv each. */
 typedef struct CrossCheck {
@@ -14,6 +15,11 @@ typedef struct CrossCheck {
         bool *is_group_needed;          /* its members have their reasons */
         bool has_fallback;
         uint32_t *vacancies; /* of persons, then groups; bit n: the lack of RecipientKind n was reported */
+        struct {
+                size_t count;
+                Text first;
+                const Setting *step;
+        } without_director; /* The owners for whom a step finds no director. They share one warning. */
 } CrossCheck;
 
 static void person_must_be_reached(CrossCheck *c, Text id, const char *reason)
@@ -79,7 +85,9 @@ static void collect_territories(CrossCheck *c)
                         continue;
                 party_must_be_reached(c, t->owner,
                                       arena_textf(l->scratch, "they own territory %s", quoted(l, t->pattern)).data);
-                if (in_force && !party_owns(c, t->owner) && roster_knows_person(l, t->owner))
+                if (!in_force || party_owns(c, t->owner))
+                        continue;
+                if (roster_employment(&l->config->roster, t->owner, l->now) == EMPLOYMENT_FUTURE)
                         row_fault(&l->territory_rows[i], "owner %s is not active today" TO_CATCH_ALL,
                                   quoted(l, t->owner));
         }
@@ -92,22 +100,6 @@ static void collect_groups(CrossCheck *c)
                 party_must_be_reached(
                         c, roster->groups[i].id,
                         arena_textf(c->l->scratch, "they are in group %s", quoted(c->l, roster->groups[i].id)).data);
-}
-
-/* Is there a day, from today on, on which all of these people have left? */
-static bool all_leave(const Loader *l, const Text *ids, size_t count)
-{
-        for (WallTime at = l->now; wall_before(at, WALL_NEVER);) {
-                WallTime until = at;
-                for (size_t i = 0; i < count; i++) {
-                        const Person *person = roster_person(&l->config->roster, ids[i], at);
-                        until = person ? wall_later(until, person->until) : until;
-                }
-                if (until.us == at.us)
-                        return count > 0;
-                at = until;
-        }
-        return false;
 }
 
 /* The nearest manager who is there, as people.csv has or last had them; else the first operator who is. */
@@ -134,15 +126,8 @@ static void catch_all_check(Loader *l, const Setting *setting, Route *route)
 {
         const Roster *roster = &l->config->roster;
         const Text id = route->owner;
-        size_t count;
-        const Text *persons = persons_of(l, &id, &count);
-        if (roster_has(roster, id, l->now)) {
-                if (all_leave(l, persons, count))
-                        setting_warning(l, setting,
-                                        "owner %s of the last route has an end date (until) in people.csv; name a successor here",
-                                        quoted(l, id));
+        if (roster_has(roster, id, l->now))
                 return;
-        }
         const bool has_row = roster_knows_person(l, id);
         Text substitute = has_row ? party_id(roster_catch_all(roster, id, l->now)) : TEXT_NONE;
         if (!roster_has(roster, substitute, l->now) && (substitute = catch_all_substitute(l, id)).data) {
@@ -178,6 +163,28 @@ static void collect_routes(CrossCheck *c)
                         catch_all_check(c->l, group, (Route *)(uintptr_t)route);
                 party_must_be_reached(c, route->owner, reason);
                 (void)party_owns(c, route->owner);
+        }
+}
+
+static const Setting *route_setting(Loader *l, const Route *route)
+{
+        const Setting *group = loader_next(l, SECTION_ROUTE, NULL);
+        for (const Route *before = l->config->routes.routes; before < route; before++)
+                group = loader_next(l, SECTION_ROUTE, group);
+        return group;
+}
+
+/* These are no faults, which would become hints: the operators are notified by the roster job. */
+static void vacancies_warn(Loader *l)
+{
+        const Config *config = l->config;
+        const Vacancies all = vacancies_find(config, l->now, l->scratch);
+        for (const Vacancy *v = all.items; v < all.items + all.count; v++) {
+                const char *cause = vacancy_cause(v, l->scratch).data;
+                if (v->route)
+                        setting_warning(l, route_setting(l, v->route), "%s; name a successor", cause);
+                else
+                        row_report(&l->territory_rows[v->territory - config->roster.territories], true, "%s; name a successor", cause);
         }
 }
 
@@ -329,10 +336,17 @@ static void vacancy_report(CrossCheck *c, const Setting *rung, RecipientKind kin
         if ((owner.group && owner.group->sharing != SHARING_CLAIM) || c->vacancies[index] & 1u << kind)
                 return;
         c->vacancies[index] |= 1u << kind;
+        if (kind == RECIPIENT_DIRECTOR) {
+                if (c->without_director.count++ == 0) {
+                        c->without_director.first = party_id(owner);
+                        c->without_director.step = rung;
+                }
+                return;
+        }
         const Text catch_all = l->config->routes.count > 0 ? l->config->routes.routes[l->config->routes.count - 1].owner : TEXT_NONE;
         const bool has_next = !text_equal(party_id(owner), catch_all) ||
                               is_another(roster_party(roster, party_director(owner), l->now), owner) ||
-                              (kind != RECIPIENT_DIRECTOR && is_another(roster_party(roster, party_manager(owner), l->now), owner));
+                              is_another(roster_party(roster, party_manager(owner), l->now), owner);
         setting_fault(l, rung, party_id(owner), "tell \"%s\": %s %s %s (%s is notified)", recipient_kind_text(kind),
                       quoted(l, party_id(owner)), lack, recipient_kind_text(kind), has_next ? "the next person in line" : "nobody");
 }
@@ -349,7 +363,7 @@ static void told_by_office(CrossCheck *c, const Setting *rung, RecipientKind kin
         Loader *l = c->l;
         const char *office = recipient_kind_text(kind);
         Text id = kind == RECIPIENT_MANAGER    ? party_manager(owner)
-                  : kind == RECIPIENT_DIRECTOR ? party_director(owner)
+                  : kind == RECIPIENT_DIRECTOR ? roster_director(&l->config->roster, owner, l->now)
                                                : owner.person->delegate;
         Party party = roster_party(&l->config->roster, id, l->now);
         if (text_is_empty(id)) {
@@ -427,6 +441,19 @@ static void rung_check(CrossCheck *c, const Setting *group, const Rung *rung)
         }
 }
 
+static void missing_directors_warn(const CrossCheck *c)
+{
+        Loader *l = c->l;
+        const size_t count = c->without_director.count;
+        if (count == 0)
+                return;
+        setting_warning(l, c->without_director.step,
+                        "tell \"director\": found no director and no manager's manager for %s%s (the catch-all is "
+                        "notified, except about their own cases)",
+                        quoted(l, c->without_director.first),
+                        count > 1 ? arena_textf(l->scratch, " and %zu more", count - 1).data : "");
+}
+
 static void collect_ladders(CrossCheck *c)
 {
         const Policy *policy = c->l->config->policies;
@@ -435,6 +462,7 @@ static void collect_ladders(CrossCheck *c)
                 for (size_t i = 0; rung && i < policy->rung_count; i++, rung = setting_item(ladder, rung))
                         rung_check(c, rung, &policy->ladder[i]);
         }
+        missing_directors_warn(c);
 }
 
 /* ---- channels of people ----------------------------------------------------------------------------------------- */
@@ -509,11 +537,9 @@ void check_people(Loader *l)
         l->config->names_operators = setting_item(setting_get(l->tree->main, "operators"), NULL) != NULL;
         l->config->operators =
                 readers_collect(&c, l->tree->main, "operators", "they are an operator", &l->config->operator_count);
-        if (all_leave(l, l->config->operators, l->config->operator_count))
-                setting_warning(l, setting_get(l->tree->main, "operators"),
-                                "every operator has an end date (until) in people.csv; after the last one, nobody "
-                                "will be notified of problems");
         collect_routes(&c);
+        if (!l->people_are_incomplete)
+                vacancies_warn(l);
         c.has_fallback = l->purpose.is_provisional || has_fallback(l);
         collect_signals(&c);
         collect_reports(&c);

@@ -64,7 +64,7 @@ int loader_read_bytes(Loader *l, Arena *arena, Text name, size_t bytes_max, Text
         int r = l->purpose.own ? edition_file(l->purpose.edition.files, kept_as, arena, ret)
                                : file_read(arena, loader_path(l, name).data, bytes_max, ret);
         if (r == -ENOENT && !l->purpose.own && text_starts(name, TEXT("holidays/")))
-                r = shipped_file_read(arena, name, bytes_max, l->purpose.is_trial, ret);
+                r = shipped_file_read(arena, name, bytes_max, ret);
         if (r >= 0 && !l->purpose.own)
                 loader_note(l, kept_as, *ret);
         if (r >= 0)

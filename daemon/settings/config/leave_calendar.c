@@ -21,7 +21,9 @@ WallTime leave_horizon(const Config *config, WallTime now)
 static bool is_at_work(const IcsEvent *e, Arena *scratch)
 {
         const TitleWords title = title_words(arena_join(scratch, e->summary, TEXT(", "), e->category), scratch);
-        return title_says_at_work(&title) || (e->is_working_elsewhere && !title_says_leave(&title));
+        if (title_says_at_work(&title) || title_says_celebration(&title))
+                return true;
+        return e->is_working_elsewhere && !title_says_leave(&title);
 }
 
 const char *leave_calendar_read(const Config *config, Text origin, Text content, WallTime now, Arena *arena,

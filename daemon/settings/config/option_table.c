@@ -104,9 +104,9 @@ const Option OPTIONS[] = {
           .also = "cooldown" },
         { "quiet.links", OPTION_FLAG,
           .sentence = "whether alerts name colleagues who are in touch with the same customer or account; on by "
-                      "default with several sources or a cooldown" },
+                      "default with several sources or a cooldown, and otherwise only for people who share a customer ID" },
         { "operators", OPTION_TEXTS,
-          .sentence = "people or groups notified of operational problems",
+          .sentence = "people or groups notified of operational problems; if none can be, their manager or else the catch-all owner is",
           .also = "admins|administrators" },
 
         { "pilot", OPTION_GROUP, .sentence = "track dissatisfied customers to compare live and control units" },
@@ -540,7 +540,7 @@ const Option OPTIONS[] = {
                       "{ after = \"6 working hours\"; tell = ( \"manager\" ); message = \"help-needed\"; }, "
                       "{ after = \"window\"; tell = ( \"owner\", \"manager\" ); message = \"window-missed\"; "
                       "repeat = \"1 working day\"; } )",
-          .sentence = "escalation steps",
+          .sentence = "escalation steps; if the window is under 8 hours, the default steps shrink in proportion",
           .also = "escalation|steps|escalations" },
         { "policy.ladder.after", OPTION_DELAY_OR_WINDOW, .min = 0, .max = 366 * 86400, .is_required = true,
           .sentence = "delay from the response: \"4 hours\", \"4 working hours\", \"2 working days\" or \"window\"",
@@ -672,19 +672,22 @@ const Option OPTIONS[] = {
           .sentence = "longest wait for a partial response to become final; defaults to 30 minutes, or settle if "
                       "that is longer" },
         { "source.updates", OPTION_SPAN, .min = 0, .max = 366 * 86400,
-          .sentence = "how long a response's edits apply to its case" },
+          .sentence = "how long a response's edits apply to its case; if you set it, an edit that is no longer flagged "
+                      "also closes the case. Without it, edits apply for 30 days" },
         { "source.max_age", OPTION_SPAN, .min = 60, .max = 3660 * 86400.0, .fallback = "\"3 days\"",
-          .sentence = "responses that are older than this when they reach Kafka trigger no alert; the catch-all "
-                      "owner gets them as one list" },
-        { "source.anonymous", OPTION_CHOICE, "count|case", .fallback = "\"count\"",
-          .sentence = "whether responses without a customer are only counted or open a case" },
+          .sentence = "history and replayed responses that are older than this trigger no alert; the catch-all owner "
+                      "gets them as one list. If you set it, it also replaces the 14 days by which a new response may "
+                      "be late" },
+        { "source.anonymous", OPTION_CHOICE, "count|case",
+          .sentence = "whether all flagged responses without a customer are only counted, or all open a case; by default, "
+                      "one with a name or account opens a case, and one with only a comment goes on the review list" },
         { "source.retention", OPTION_GROUP, .sentence = "retention periods for this source" },
         { "source.retention.comments", OPTION_PERIOD, .sentence = "overrides retention.comments" },
         { "source.retention.people", OPTION_PERIOD, .sentence = "overrides retention.people" },
         { "source.expired", OPTION_CHOICE, "go-on|stop", .fallback = "\"go-on\"",
           .sentence = "if Kafka has deleted unread records: report the gap and continue, or stop until an operator "
                       "sets the offset" },
-        { "source.tombstones", OPTION_CHOICE, "set-aside|ignore", .fallback = "\"set-aside\"",
+        { "source.tombstones", OPTION_CHOICE, "set-aside|ignore", .fallback = "\"ignore\"",
           .sentence = "whether records without a value become dead letters or are ignored" },
         { "source.limits", OPTION_GROUP, .fallback = "{}", .sentence = "limits for one record" },
         { "source.limits.bytes", OPTION_BYTES, .min = 1024, .max = 64 << 20, .fallback = "\"256 KiB\"",

@@ -18,11 +18,11 @@ static Text prefix_find(Arena *arena)
         return folder ? arena_text(arena, (Text){ path, (size_t)(folder - path) }) : TEXT("/usr");
 }
 
-int shipped_file_read(Arena *arena, Text name, size_t bytes_max, bool searches_sources, Text *ret)
+int shipped_file_read(Arena *arena, Text name, size_t bytes_max, Text *ret)
 {
         const Text prefix = prefix_find(arena);
         int r = file_read(arena, arena_join(arena, prefix, TEXT("/share/closedloop/"), name).data, bytes_max, ret);
-        if (r == -ENOENT && searches_sources)
+        if (r == -ENOENT)
                 r = file_read(arena, arena_join(arena, prefix, TEXT("/conf/"), name).data, bytes_max, ret);
         if (r == -ENOENT)
                 r = file_read(arena, arena_join(arena, TEXT("/usr/share/closedloop/"), name).data, bytes_max, ret);

@@ -240,7 +240,8 @@ Text record_limit_text(const Source *source, const char *reason, Arena *arena)
 {
         if (strcmp(reason, json_fault_text(JSON_FAULT_TOO_LONG)) == 0)
                 return arena_textf(arena, "limits.bytes is %zu", source->limits.bytes_max);
-        if (strcmp(reason, json_fault_text(JSON_FAULT_TOO_DEEP)) == 0)
+        if (strcmp(reason, json_fault_text(JSON_FAULT_TOO_DEEP)) == 0 ||
+            strcmp(reason, embedded_json_fault_text(JSON_FAULT_TOO_DEEP)) == 0)
                 return arena_textf(arena, "limits.depth is %u", source->limits.depth_max);
         return TEXT_NONE;
 }

@@ -8,25 +8,34 @@ enum {
         ENVELOPES_BYTES_MAX = 64 << 20, /* The total size of the envelope's copies, one per item. */
 };
 
-static void value_write(JsonWriter *w, const JsonValue *value, const JsonValue *omitted);
+/* What the envelope leaves out, because each response gets a copy of it. */
+typedef struct Omission {
+        const JsonValue *list;
+        const EmbeddedJson *embedded; /* the strings on the path to the list, which are written as their JSON */
+} Omission;
 
-static void children_write(JsonWriter *w, const JsonValue *container, const JsonValue *omitted)
+static void value_write(JsonWriter *w, const JsonValue *value, const Omission *omission);
+
+static void children_write(JsonWriter *w, const JsonValue *container, const Omission *omission)
 {
         for (JsonWalk child = json_walk(container); json_next(&child);) {
                 if (child.is_object)
                         json_key_text(w, child.key);
-                value_write(w, child.value, omitted);
+                value_write(w, child.value, omission);
         }
 }
 
-static void value_write(JsonWriter *w, const JsonValue *value, const JsonValue *omitted)
+static void value_write(JsonWriter *w, const JsonValue *value, const Omission *omission)
 {
-        const JsonType type = value == omitted ? JSON_NULL : json_type(value);
+        const JsonValue *document = omission ? embedded_json_opened(omission->embedded, value) : NULL;
+        if (document)
+                value = document;
+        const JsonType type = omission && value == omission->list ? JSON_NULL : json_type(value);
         char digits[INTEGER_BYTES];
         double number;
         if (type == JSON_OBJECT || type == JSON_ARRAY) {
                 json_open(w, type == JSON_OBJECT ? '{' : '[');
-                children_write(w, value, omitted);
+                children_write(w, value, omission);
                 json_close(w, type == JSON_OBJECT ? '}' : ']');
         } else if (type == JSON_TEXT) {
                 json_put_text(w, json_text(value));
@@ -71,6 +80,8 @@ const char *split_begin(const Source *source, DecodedRecord *d, Arena *arena)
         if (embedded_json_open(&embedded, list))
                 list = embedded_json_open(&embedded, list);
         d->unsplit = list ? NULL : root;
+        if (embedded.fault != JSON_FAULT_NONE)
+                return embedded_json_fault_text(embedded.fault);
         if (json_type(list) != JSON_ARRAY && json_type(list) != JSON_OBJECT)
                 return "no array of responses at the source's split path";
         if (json_type(list) == JSON_ARRAY && json_count(list) == 0 && holds_responses(source, root))
@@ -80,7 +91,7 @@ const char *split_begin(const Source *source, DecodedRecord *d, Arena *arena)
         if (format->uses_envelope) {
                 Buffer envelope = buffer_in(arena);
                 JsonWriter w = json_writer(&envelope);
-                value_write(&w, root, list);
+                value_write(&w, root, &(Omission){ list, &embedded });
                 d->envelope = buffer_text(&envelope);
         }
         if (d->items.left > ITEMS_MAX)

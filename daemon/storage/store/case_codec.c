@@ -317,6 +317,7 @@ static const EventMember MEMBERS[] = {
         { { AS("wants_answer", CaseEvent, wants_answer) }, IN(NOTE) | IN(PREFER) | IN(CONFIRM) | IN(REJECT) },
         { { AS("answers", CaseEvent, answers) }, IN(CONTACT) | IN(ATTEMPT) | IN(APPOINTMENT) | IN(MESSAGE) | IN(DISMISS) | MARKS },
         { { AS("unmarked", CaseEvent, leaves_unmarked) }, IN(CONTACT) | IN(MESSAGE) },
+        { { AS("checks", CaseEvent, checks) }, IN(NOTE) | IN(AMEND) },
         { { AS("marked", CaseEvent, is_mark) }, MARKS | IN(UNDO) },
         { { AS("keeps_appointment", CaseEvent, keeps_appointment) }, 0 },
         { { AS("name", CaseEvent, correction.value[DETAIL_NAME]) }, CORRECTED },

@@ -460,7 +460,7 @@ ROW_TYPE(CASE_WORK, "case_work", Case, { KEPT(COLUMN_NUMBER, "number", Case, num
          { OF(Case, submitted_at) }, { OF(Case, window_ends_at) }, { OF(Case, contacted_at) }, { OF(Case, attempts) },
          { OF(Case, last_attempt_at) }, { OF(Case, apart_until) }, { OF(Case, paused_until) }, { OF(Case, silence) },
          { OF(Case, silenced_until) }, { OF(Case, agreed_until) }, { OF(Case, retry_at) }, { OF(Case, resolve_by) },
-         { CODED(follow_ups_codec, "follow_ups", Case, follow_ups) });
+         { OF(Case, agreed_at) }, { CODED(follow_ups_codec, "follow_ups", Case, follow_ups) });
 STATEMENT(SQL_WORK_OF_OWNER, SCAN,
           "SELECT {case_work} FROM cases" EITHER(" INDEXED BY case_list", "") " WHERE " IN_CASE_LIST
           " AND " IS_OPEN_OR_CONTACTED " AND mode IN (" VISIBLE_MODES ") AND owner = ? AND is_drill = 0 "
@@ -497,9 +497,9 @@ STATEMENT(SQL_OVERDUE_OF_OWNER, SCAN,
           " AND " IS_OPEN_OR_CONTACTED " AND mode = " N_MODE_LIVE " AND owner = ? AND is_drill = 0"
           " AND CASE state WHEN " N_CASE_OPEN " THEN coalesce(agreed_until, window_ends_at) ELSE resolve_by END < ?");
 
-int store_overdue_of_owner(Store *store, Text owner, WallTime now, Arena *arena, Case **ret_rows)
+int store_scan_overdue_of_owner(Store *store, Text owner, WallTime now, ScanVisitor visit_case, void *userdata)
 {
-        return rows_find(store->db, &SQL_OVERDUE_OF_OWNER, VALUES(V_TEXT(owner), V_TIME(now)), arena, ret_rows);
+        return rows_visit(store->db, &SQL_OVERDUE_OF_OWNER, VALUES(V_TEXT(owner), V_TIME(now)), visit_case, userdata);
 }
 
 ROW_TYPE(MISSED_DEADLINE, "missed_deadline", MissedDeadline, { OF(MissedDeadline, window_ends_at) },

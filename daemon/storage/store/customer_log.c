@@ -38,14 +38,14 @@ int store_customer_messages_count(Store *store, WallTime since, int64_t *ret)
 }
 
 STATEMENT(SQL_SUCCEEDED, KEYED,
-          "SELECT 1 FROM customer_log WHERE delivery > 0 AND at > ? "
-          "AND (SELECT state FROM delivery WHERE delivery.number = customer_log.delivery) = " N_DELIVERY_ACCEPTED
-          " LIMIT 1");
+          "SELECT 1 FROM customer_log WHERE delivery > 0 AND at > ?1 "
+          "AND (SELECT ended_at FROM delivery WHERE delivery.number = customer_log.delivery "
+          "AND state = " N_DELIVERY_ACCEPTED ") <= ?2 LIMIT 1");
 
-int store_customer_message_succeeded(Store *store, WallTime since)
+int store_customer_message_succeeded(Store *store, WallTime since, WallTime until)
 {
         int64_t found;
-        const int r = number_find(store->db, &SQL_SUCCEEDED, VALUES(V_TIME(since)), 0, &found);
+        const int r = number_find(store->db, &SQL_SUCCEEDED, VALUES(V_TIME(since), V_TIME(until)), 0, &found);
         return r < 0 ? r : found > 0;
 }
 

@@ -112,6 +112,7 @@ int store_inconsistencies(Store *store, WallTime overdue_before, Text catch_all,
                                     &ret->cases);
 }
 
+#define CLOCK_SKEW_US "3600000000" /* A response may be dated after its alert, by a clock that is a little ahead. */
 #define TO_PERSON                                                                                 \
         "FROM delivery AS d WHERE d.case_number = c.number AND d.recipient NOT LIKE 'channel:%' " \
         "AND d.why <> " N_RECIPIENT_CUSTOMER
@@ -122,7 +123,7 @@ int store_inconsistencies(Store *store, WallTime overdue_before, Text catch_all,
         "AS first_at FROM cases AS c WHERE " IS_OPEN_AND_LIVE " AND source = ?1 AND is_drill = 0 "                   \
         "AND told_at IS NULL AND attempts = 0 "                                                                      \
         "AND NOT EXISTS (SELECT 1 " TO_PERSON " AND +d.state = " N_DELIVERY_ACCEPTED                                 \
-        " AND (+d.epoch = c.epoch OR d.ended_at >= c.submitted_at))) AS waiting "                                    \
+        " AND (+d.epoch = c.epoch OR d.ended_at >= c.submitted_at - " CLOCK_SKEW_US "))) AS waiting "                        \
         "WHERE (first_at - since > ?3 OR " TYPED("?2", "bigint") " - since > ?3) AND (number > ?4 OR first_at > ?5)"
 /* clang-format on */
 ROW_TYPE(UNNOTIFIED_CASES, "unnotified", UnnotifiedCases, { AS("count(*)", UnnotifiedCases, count) },

@@ -45,6 +45,19 @@ int store_acts(Store *store, int64_t case_number, Page page, Arena *arena, Event
         return rows_find(store->db, &SQL_ACTS, VALUES(V_INTEGER(case_number), V_PAGE(page)), arena, ret_rows);
 }
 
+/* The kind is a key, so that adding an event of another kind leaves a prefetched result valid. */
+STATEMENT(SQL_HAS_EVENT, KEYED, "SELECT 1 FROM case_event WHERE case_number = ? AND kind = ? LIMIT 1",
+          PREFETCH("case_event", { BY_MEMBER(EventRow, case_number), { COLUMN_INT32, offsetof(EventRow, event.kind) } }));
+
+int store_case_has_event(Store *store, int64_t case_number, EventKind kind)
+{
+        _Static_assert(sizeof(kind) == sizeof(int32_t), "the key's type");
+        int64_t is_found = 0;
+        const int r =
+                number_find(store->db, &SQL_HAS_EVENT, VALUES(V_INTEGER(case_number), V_INTEGER(kind)), 0, &is_found);
+        return r < 0 ? r : is_found != 0;
+}
+
 STATEMENT(SQL_CORRECTIONS, SCAN,
           "SELECT {case_event} FROM case_event WHERE case_number" AMONG("SELECT number FROM cases WHERE is_corrected = 1")
           " AND kind IN (" N_EVENT_FLAGGED ", " N_EVENT_UNDO ", " N_EVENT_CORRECT ") "

@@ -105,6 +105,17 @@ int store_entries(Store *store, int64_t list, bool only_pending, Page page, Aren
                          arena, ret_rows);
 }
 
+ROW_TYPE(ENTRY_KIND, "entry_kind", Delivery, { OF(Delivery, case_number) }, { OF(Delivery, rung) },
+         { OF(Delivery, message), .end = MESSAGE_MAX });
+STATEMENT(SQL_SCAN_ENTRIES, KEYED,
+          "SELECT {entry_kind} FROM delivery WHERE list > 0 AND list = ? AND +" IS_PENDING
+          " ORDER BY " NOT_BY("case_number") ", " NOT_BY("number"), .rows = &ENTRY_KIND);
+
+int store_scan_entries(Store *store, int64_t list, ScanVisitor visit_delivery, void *userdata)
+{
+        return rows_visit(store->db, &SQL_SCAN_ENTRIES, VALUES(V_INTEGER(list)), visit_delivery, userdata);
+}
+
 STATEMENT(SQL_ENTRIES_OF_CASE, KEYED,
           "SELECT {delivery} FROM delivery WHERE case_number = ? AND +" IS_PENDING " AND list <> 0",
           PREFETCH("delivery", { BY_MEMBER(Delivery, case_number) }));

@@ -71,3 +71,47 @@ int store_poll_items_expire(Store *store, WallTime seen_before, size_t limit)
 {
         return statement_run(store->db, &SQL_POLL_ITEMS_EXPIRE, NULL, VALUES(V_TIME(seen_before), V_INTEGER(limit)));
 }
+
+/* ---- stored webhooks --------------------------------------------------------------------------------------------- */
+
+STATEMENT(SQL_WEBHOOK_ADD, KEYED, "INSERT INTO stored_webhook ({stored_webhook}) VALUES ({stored_webhook?})");
+
+int store_webhook_add(Store *store, StoredWebhook *row)
+{
+        row->bytes = (int64_t)row->value.len;
+        return row_add(store->db, &SQL_WEBHOOK_ADD, row);
+}
+
+/* The time tells the row from a later one with the same number. */
+STATEMENT(SQL_WEBHOOK_REMOVE, KEYED, "DELETE FROM stored_webhook WHERE number = ? AND received_at = ?");
+
+int store_webhook_remove(Store *store, const StoredWebhook *row)
+{
+        return statement_run(store->db, &SQL_WEBHOOK_REMOVE, NULL,
+                             VALUES(V_INTEGER(row->row), V_TIME(row->received_at)));
+}
+
+STATEMENT(SQL_WEBHOOKS_OF_TOPIC, SCAN, "SELECT {stored_webhook} FROM stored_webhook WHERE topic = ? ORDER BY number LIMIT ?");
+
+int store_webhooks_of_topic(Store *store, Text topic, size_t limit, Arena *arena, StoredWebhook **ret_rows)
+{
+        return rows_find(store->db, &SQL_WEBHOOKS_OF_TOPIC, VALUES(V_TEXT(topic), V_LIMIT(limit)), arena, ret_rows);
+}
+
+STATEMENT(SQL_WEBHOOKS_AFTER, KEYED, "SELECT {stored_webhook} FROM stored_webhook WHERE number > ? ORDER BY number LIMIT ?");
+
+int store_webhooks_after(Store *store, int64_t row, size_t limit, Arena *arena, StoredWebhook **ret_rows)
+{
+        return rows_find(store->db, &SQL_WEBHOOKS_AFTER, VALUES(V_INTEGER(row), V_LIMIT(limit)), arena, ret_rows);
+}
+
+ROW_TYPE(WEBHOOK_BACKLOG, "webhook_backlog", WebhookBacklog, { OF(WebhookBacklog, topic) },
+         { AS("count(*)", WebhookBacklog, count) }, { AS(TYPED("sum(bytes)", "bigint"), WebhookBacklog, bytes) },
+         { AS("min(received_at)", WebhookBacklog, since) });
+STATEMENT(SQL_WEBHOOK_BACKLOGS, SCAN, "SELECT {webhook_backlog} FROM stored_webhook GROUP BY topic ORDER BY topic",
+          .rows = &WEBHOOK_BACKLOG);
+
+int store_webhook_backlogs(Store *store, Arena *arena, WebhookBacklog **ret_rows)
+{
+        return rows_find(store->db, &SQL_WEBHOOK_BACKLOGS, NULL, arena, ret_rows);
+}

@@ -237,17 +237,23 @@ int store_contact_sample(Store *store, int64_t number, WallTime now)
         return statement_run(store->db, &SQL_CONTACT_SAMPLE, NULL, VALUES(V_TIME(now), V_INTEGER(number)));
 }
 
-STATEMENT(SQL_CONTACT_CONFIRM, KEYED,
-          "UPDATE cases SET confirmation = ?1 WHERE confirmation = " N_CONFIRMATION_ASKED
-          " AND number = (SELECT max(number) FROM cases "
-          "WHERE " THEIRS("?2") " AND sampled_at = (SELECT max(sampled_at) FROM cases WHERE " THEIRS("?2")
-          " AND sampled_at <= ?3))", .keeps_prefetched = true);
+STATEMENT(SQL_CASES_SAMPLED, KEYED,
+          "SELECT {cases} FROM cases WHERE " THEIRS("?1") " AND sampled_at <= ?2 "
+          "ORDER BY sampled_at DESC, number DESC LIMIT 64");
 
-int store_contact_confirm(Store *store, Text customer, WallTime said_at, bool was_reached)
+int store_cases_sampled(Store *store, Text customer, WallTime until, Arena *arena, Case **ret_rows)
 {
-        return statement_run(
-                store->db, &SQL_CONTACT_CONFIRM, NULL,
-                VALUES(V_INTEGER(was_reached ? CONFIRMATION_YES : CONFIRMATION_NO), V_TEXT(customer), V_TIME(said_at)));
+        return rows_find(store->db, &SQL_CASES_SAMPLED, VALUES(V_TEXT(customer), V_TIME(until)), arena, ret_rows);
+}
+
+STATEMENT(SQL_CONTACT_CONFIRM, KEYED,
+          "UPDATE cases SET confirmation = ? WHERE number = ? AND confirmation = " N_CONFIRMATION_ASKED,
+          .keeps_prefetched = true);
+
+int store_contact_confirm(Store *store, int64_t number, bool was_reached)
+{
+        return statement_run(store->db, &SQL_CONTACT_CONFIRM, NULL,
+                             VALUES(V_INTEGER(was_reached ? CONFIRMATION_YES : CONFIRMATION_NO), V_INTEGER(number)));
 }
 
 STATEMENT(SQL_CONFIRMATION, KEYED, "SELECT confirmation FROM cases WHERE number = ?");
@@ -262,19 +268,14 @@ int store_confirmation(Store *store, int64_t number)
 ROW_TYPE(SECOND_SCORE, "second_score", SecondScore, { AS("second_score", SecondScore, score) },
          { AS("second_at", SecondScore, at) });
 STATEMENT(SQL_SECOND_SCORE, KEYED,
-          "UPDATE cases SET {second_score=} WHERE asked_at >= ?5 AND asked_at < ?2 "
+          "UPDATE cases SET {second_score=} WHERE asked_at >= ?4 AND asked_at < ?2 "
           "AND coalesce(first_contact_at, promised_at) < ?2 "
           "AND (second_at IS NULL OR second_at > ?2 OR second_at <= first_contact_at) "
-          "AND number" THEIR_NUMBERS("?3", "?4", "16"), .rows = &SECOND_SCORE, .keeps_prefetched = true);
+          "AND number = ?3", .rows = &SECOND_SCORE, .keeps_prefetched = true);
 
-int store_second_score(Store *store, Text source, Text customer, WallTime since, const SecondScore *second)
+int store_second_score(Store *store, int64_t case_number, WallTime since, const SecondScore *second)
 {
-        int64_t number;
-        int r = number_of_name(store, source, &number);
-        if (r < 0)
-                return r == -ENOENT ? 0 : r;
-        return statement_run(store->db, &SQL_SECOND_SCORE, second,
-                             VALUES(V_TEXT(customer), V_INTEGER(number), V_INTEGER(since.us)));
+        return statement_run(store->db, &SQL_SECOND_SCORE, second, VALUES(V_INTEGER(case_number), V_INTEGER(since.us)));
 }
 
 STATEMENT(SQL_SECOND_SCORE_OF, KEYED, "SELECT {second_score} FROM cases WHERE number = ?", .rows = &SECOND_SCORE);

@@ -217,16 +217,6 @@ int store_anonymous(Store *store, size_t limit, Arena *arena, AnonymousRow **ret
         return rows_find(store->db, &SQL_ANONYMOUS, VALUES(V_LIMIT(limit)), arena, ret_rows);
 }
 
-STATEMENT(SQL_CASES_MOST_JOINED, SCAN,
-          "SELECT {number} FROM cases WHERE " IS_UNCLOSED " AND responses >= ? ORDER BY responses DESC, number "
-          "LIMIT ?");
-
-int store_unclosed_cases_by_responses(Store *store, int responses_min, size_t limit, Arena *arena, int64_t **ret_rows)
-{
-        return rows_find(store->db, &SQL_CASES_MOST_JOINED, VALUES(V_INTEGER(responses_min), V_LIMIT(limit)), arena,
-                         ret_rows);
-}
-
 ROW_TYPE(CURRENT_RESPONSE, "current", CurrentResponse, { OF(CurrentResponse, case_number) },
          { OF(CurrentResponse, is_corrected) }, { OF(CurrentResponse, customer) },
          { AS(MEMBER("fields", "email"), CurrentResponse, email) },

@@ -316,13 +316,13 @@ int store_responses_after(Store *store, int64_t case_number, int64_t row, size_t
 }
 
 STATEMENT(SQL_RESPONSE_ERASE, KEYED,
-          "UPDATE response SET response_id = ?, fields = ?, trail = ?, traceparent = ? WHERE number = ?");
+          "UPDATE response SET response_id = ?, fields = ?, trail = ?, traceparent = ?, versions = ? WHERE number = ?");
 
 int store_response_erase(Store *store, const ResponseRow *row)
 {
         return statement_run(store->db, &SQL_RESPONSE_ERASE, NULL,
                              VALUES(V_TEXT(row->id), V_TEXT(row->fields), V_TEXT(row->trail), V_TEXT(row->traceparent),
-                                    V_INTEGER(row->row)));
+                                    V_TEXT(row->versions), V_INTEGER(row->row)));
 }
 
 STATEMENT(SQL_EVENTS_AFTER, KEYED,

@@ -11,11 +11,13 @@ int store_review_add(Store *store, const ReviewRow *row)
         return statement_change(store->db, &SQL_REVIEW_ADD, row, NULL);
 }
 
-STATEMENT(SQL_REVIEW_UPDATE, KEYED, "UPDATE review SET fields = ? WHERE number = ?");
+STATEMENT(SQL_REVIEW_UPDATE, KEYED, "UPDATE review SET customer = ?, fields = ?, versions = ? WHERE number = ?");
 
-int store_review_update(Store *store, int64_t number, Text fields)
+int store_review_update(Store *store, const ReviewRow *row)
 {
-        return statement_run(store->db, &SQL_REVIEW_UPDATE, NULL, VALUES(V_TEXT(fields), V_INTEGER(number)));
+        return statement_run(store->db, &SQL_REVIEW_UPDATE, NULL,
+                             VALUES(V_TEXT(row->customer), V_TEXT(row->response.fields), V_TEXT(row->response.versions),
+                                    V_INTEGER(row->response.row)));
 }
 
 #define OF_RESPONSE " WHERE source = ? AND response_id = ?"

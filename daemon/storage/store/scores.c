@@ -88,16 +88,17 @@ int store_score_cell_move(Store *store, const ScoreCell *cell, Text territory)
 }
 
 #define NEWEST_POSITION "coalesce((SELECT max(position) FROM counted_ids), 0)"
-STATEMENT(SQL_COUNTED_IDS_ADD, KEYED, "INSERT INTO counted_ids (position, entries) VALUES (" NEWEST_POSITION " + ?, ?)");
+STATEMENT(SQL_COUNTED_IDS_ADD, KEYED,
+          "INSERT INTO counted_ids (position, entries, entry_bytes) VALUES (" NEWEST_POSITION " + ?, ?, ?)");
 STATEMENT(SQL_COUNTED_IDS_PRUNE, KEYED, "DELETE FROM counted_ids WHERE position <= " NEWEST_POSITION " - ?");
 
-int store_counted_ids_add(Store *store, Text entries, int64_t kept)
+int store_counted_ids_add(Store *store, Text entries, size_t entry_bytes, int64_t kept)
 {
-        const size_t count = entries.len / sizeof(uint64_t);
+        const size_t count = entries.len / entry_bytes;
         if (count == 0)
                 return 0;
         const int r = statement_run(store->db, &SQL_COUNTED_IDS_ADD, NULL,
-                                    VALUES(V_INTEGER(count), { BOUND_BYTES, .text = entries }));
+                                    VALUES(V_INTEGER(count), { BOUND_BYTES, .text = entries }, V_INTEGER(entry_bytes)));
         return r < 0 ? r : statement_run(store->db, &SQL_COUNTED_IDS_PRUNE, NULL, VALUES(V_INTEGER(kept)));
 }
 

@@ -32,6 +32,7 @@
 #include "mail/probe.h"
 #include "control/peer.h"
 #include "rehearsal/stories.h"
+#include "rules/guest.h"
 #include "rules/response.h"
 #include "store/file.h"
 
@@ -486,7 +487,7 @@ static void kafka_look(Doctor *d)
 }
 
 typedef struct ItemCounts {
-        size_t ignored, scored, identified, reachable;
+        size_t ignored, scored, identified, anonymous, reachable;
 } ItemCounts;
 
 static bool has_score(Response *r)
@@ -511,6 +512,7 @@ static ItemCounts items_count(Doctor *d, const Source *source, const JsonValue *
                 }
                 counts.scored += has_score(&r);
                 counts.identified += response_text(&r, FIELD_CUSTOMER).data != NULL;
+                counts.anonymous += response_is_anonymous(&r);
                 counts.reachable += response_text(&r, FIELD_PHONE).data || response_text(&r, FIELD_EMAIL).data;
         }
         return counts;
@@ -534,7 +536,7 @@ static void poll_items_look(Doctor *d, const Source *source, const PollPage *pag
         if (count > 0 && n.scored == 0 && !source->is_of_churn)
                 find(d, LEVEL_WARNING, "poll", "Compare the source's fields with one item, using closedloopctl map test.",
                      "%s; no item of the first page has a readable ID and score", summary);
-        else if (count > 0 && n.identified == 0 && source->anonymous == ANONYMOUS_COUNT && !source->is_confidential)
+        else if (count > 0 && n.anonymous + n.ignored == count && !source->is_confidential)
                 find(d, LEVEL_WARNING, "poll",
                      "Pass a customer ID or email address to the survey, and map it as the source's field customer.",
                      "%s; without a customer ID, none of them can trigger an alert", summary);

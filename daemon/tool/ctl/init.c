@@ -12,6 +12,7 @@
 #include "init_channel.h"
 #include "init_columns.h"
 #include "init_files.h"
+#include "init_holidays.h"
 #include "init_input.h"
 #include "init_mapping.h"
 #include "init_people.h"
@@ -185,11 +186,11 @@ static Text system_zone(Arena *arena)
 static bool time_zone_and_hours_ask(InitRun *x)
 {
         InitAnswers *a = &x->answers;
-        a->hours = x->prompt.is_interactive ? TEXT("Mo-Fr 09:00-17:00") : TEXT("always");
+        a->hours = TEXT("Mo-Fr 09:00-17:00");
         if (!prompt_ask(&x->prompt, &TIME_ZONE, x->args->time_zone, &a->time_zone) ||
             !prompt_ask(&x->prompt, &HOURS, x->args->hours, &a->hours))
                 return false;
-        a->hours = x->args->hours.data || x->prompt.is_interactive ? a->hours : TEXT_NONE;
+        init_holidays_choose(x->q->arena, a);
         return true;
 }
 
@@ -347,11 +348,8 @@ static void setup_notes_print(InitRun *x)
         if (x->answers.is_container && x->answers.has_mail && strstr(x->answers.smtp.data, "//localhost"))
                 fprintf(x->prompt.out, "Warning: inside a container, localhost is not your mail server. Set the server "
                                        "with --smtp.\n");
-        if (x->answers.hours.len == 0)
-                fprintf(x->prompt.out, "Without working hours (--hours), reminders are also sent at night%s.\n",
-                        strstr(x->answers.window.data, "working") ? ", and the deadline includes nights and weekends"
-                                                                  : "");
-        else if (!x->args->window.data && !x->prompt.is_interactive)
+        const bool has_unasked_window = !x->args->window.data && !x->prompt.is_interactive;
+        if (has_unasked_window && !text_is(x->answers.hours, "always"))
                 fprintf(x->prompt.out,
                         "The 24-hour deadline also runs on days off, so Friday's complaints are overdue on Monday. "
                         "To avoid that, set window = \"8 working hours\" in the policy.\n");
@@ -427,9 +425,7 @@ static void alert_routing_print(const InitRun *x)
         if (a->http.driver && !a->http.driver->is_system && !a->has_mail)
                 fprintf(out, "Without email (--smtp), nobody gets a personal link to notes, case lists or reports.\n"
                              "Use closedloopctl to enter absences and phone complaints.\n");
-        if (a->hours.len > 0)
-                fprintf(out, "Public holidays count as working days until you add a calendar. See "
-                             "docs/configuration/people.md.\n");
+        fputs(init_holidays_explain(x->q->arena, a).data, out);
         if (a->http.driver && init_url_split(a->http.url).is_plain_http)
                 fprintf(out, "The URL starts with http://, so alerts are sent without encryption.\n");
         fputc('\n', out);

@@ -214,15 +214,15 @@ static void service_settings_put(Buffer *b, const InitAnswers *a)
                                       "group = \"" PEER_GROUP "\"; };\n\n");
 }
 
-/* Returns the reminder's delay: four working hours, or half the response deadline if that is in working time and the
- * half is shorter. Returns NULL if the deadline is too short for a reminder. */
+/* Returns the reminder's delay: four working hours, or half the response deadline in whole hours if that is
+ * shorter. Returns NULL if the deadline is too short for a reminder. */
 static const char *reminder_delay(Arena *arena, Text window_text)
 {
         Delay window = { DELAY_ELAPSED, SPAN_DAY }, after = { DELAY_WORKING_TIME, span_times(SPAN_HOUR, 4) };
         (void)delay_parse(window_text, false, true, &window); /* The loader reports an invalid deadline. */
-        if (window.kind == DELAY_WORKING_TIME)
-                after.span.us = MIN_OF(after.span.us, window.span.us / 2);
-        if (after.span.us < SPAN_HOUR.us || after.span.us >= delay_nominal(window).us)
+        if (window.kind != DELAY_WORKING_DAYS)
+                after.span.us = MIN_OF(after.span.us, window.span.us / 2 / SPAN_HOUR.us * SPAN_HOUR.us);
+        if (after.span.us == 0)
                 return NULL;
         return delay_text(arena, after).data;
 }
@@ -277,6 +277,9 @@ static Text main_config_text(Arena *arena, const InitAnswers *a)
         if (a->hours.len > 0)
                 buffer_putf(&b, "hours = %s;    # default working hours; people.csv overrides them\n",
                             conf_quote(arena, a->hours));
+        if (a->holidays.data)
+                buffer_putf(&b, "holidays = [ %s ];    # days off; remove this line if you work on public holidays\n",
+                            conf_quote(arena, a->holidays));
         buffer_putf(&b, "operators = [ %s ];    # people who are notified of problems with the service\n\n",
                     conf_quote(arena, manager_id(arena, a)));
         if (a->columns) {

@@ -33,6 +33,7 @@ typedef struct InitAnswers {
         InitChannel http;
         Text smtp, smtp_user, smtp_password, from;
         Text time_zone, window, hours;
+        Text country, holidays; /* The time zone's country code, and the name of its calendar. Either may be absent. */
         Text url, listen, link_key;
         Certificate certificate; /* Self-signed; absent unless the service itself serves an https:// URL. */
         Text webhook_secret; /* absent: no webhook */

@@ -5,6 +5,7 @@
 #include "base/number_set.h"
 #include "detect/tone.h"
 #include "rehearsal/rehearsal.h"
+#include "rules/guest.h"
 #include "text/mask.h"
 #include "text/name_index.h"
 #include "values/customer_id.h"
@@ -260,7 +261,7 @@ static void response_revenue_add(Counter *x, Response *r, Text customer, Revenue
 /* Counts a dissatisfied response: its topics, customer and revenue. `at` is unset if the response has no time. */
 static void flagged_response_tally(Counter *x, Response *r, Text customer, WallTime at, const GroupCount *unit)
 {
-        const bool is_anonymous = !customer.data && r->source->place_of[FIELD_CUSTOMER];
+        const bool is_anonymous = r->source->place_of[FIELD_CUSTOMER] && response_is_anonymous(r);
         const uint64_t hash = mixed_hash(customer.data ? customer : place_text(&r->place, x->scratch));
         comment_topics_tally(x, r);
         x->a.anonymous += is_anonymous;

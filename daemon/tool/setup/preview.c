@@ -1,6 +1,7 @@
 #include "setup/preview.h"
 
 #include "classify/classify.h"
+#include "rules/response_age.h"
 #include "setup/contradiction.h"
 #include "setup/score_direction.h"
 #include "text/sink.h"
@@ -24,7 +25,7 @@ static void flagged_response_tally(Previewer *x, Response *r)
                 p->repeated++;
         else if (response_is_anonymous(r))
                 p->anonymous++;
-        else if (wall_before(wall_add(r->submitted, r->source->max_age), x->now))
+        else if (response_is_too_old_to_replay(r->source, r->submitted, x->now))
                 p->too_old++;
         else
                 p->alerted++;

@@ -309,8 +309,6 @@ static void remaining_fields_and_settings_put(Buffer *b, const SourcePlan *plan,
         if (!is_mapped[FIELD_CUSTOMER])
                 buffer_put_literal(
                         b, "  anonymous = \"case\";    # a response without a customer ID opens its own case\n");
-        if (s->is_debezium)
-                buffer_put_literal(b, "  tombstones = \"ignore\";    # Debezium writes one after each deleted row\n");
         if (plan->webhook.data)
                 buffer_putf(b, "  webhook = { %s };\n", plan->webhook.data);
         buffer_putf(b, "  start = \"%s\";    # \"earliest\" also reads the records already in the topic\n",

@@ -7,11 +7,15 @@
 #pragma once
 
 #include "access/access.h"
+#include "case/work.h"
 #include "deliver/link.h"
 #include "txn/subject.h"
 
 /* Returns principal_of_person(), extended by the teams of the absent managers for whom the person stands in now. */
 Principal principal_at_work(Session *session, Text id, WallTime now);
+
+/* Returns whether the principal has one of these items, or is a manager of its assignee. */
+bool principal_has_part_in_work(const Principal *p, WorkList list);
 
 /* Gives a person the owner's rights in this case if they substitute for the owner now and were sent work in it, or if
  * the customer's message waits for their reply. Only the latter applies to a personal token, and neither

@@ -5,6 +5,7 @@
 
 /* action.c */
 #define DOOR_REPLY "customer-reply" /* marks a contact that was recorded because the customer replied */
+#define CASE_COVERED_WARNING PHRASE("the person you chose has a day off, so the case has gone to their delegate")
 int case_on_action(Txn *tx, Act *act) MUST_CHECK;
 /* Stores nothing. If one of the actions would be refused after those before it, it and the first have the reason. */
 int case_check_actions(Txn *tx, Act *first) MUST_CHECK;
@@ -17,6 +18,8 @@ int resolve_attempt(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
 int case_notify_end(Txn *tx, Subject *s, CaseEvent *event) MUST_CHECK;
 
 /* plans.c */
+/* Returns what the author of a referral has to know about its assignee, as a phrase, or NULL. */
+const char *referral_warning(const Roster *roster, const CaseEvent *event);
 /* "ana" has the id ..." where somebody with this name or address is meant. */
 int act_refuse_unknown(const Txn *tx, Act *act, Text given, const char *reason);
 int act_refuse_stranger(const Txn *tx, Act *act, Text given);
@@ -45,6 +48,10 @@ int resolve_note(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
 int help_may_answer(Txn *tx, const Case *c, const FollowUp *request, Text asker, Text person) MUST_CHECK;
 int help_answer(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK; /* ends the requests that it answers */
 
+/* help_end.c */
+/* After an event: notifies those who had received a request for help that the event ends, unless they know of that. */
+int help_end_notify(Txn *tx, Subject *s, const CaseEvent *event, const CaseOutcome *outcome) MUST_CHECK;
+
 /* outcome.c */
 int outcome_check(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK; /* of a close or an amendment */
 int resolve_amend(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
@@ -56,8 +63,9 @@ void outcome_delay_report(Txn *tx, Subject *s, CaseEvent *event);
 
 /* details.c */
 const char *detail_parse(ContactDetail detail, Text typed, Arena *arena, Text *ret); /* the problem; NULL: valid */
-/* After a correction: a case that was closed as unreachable reopens with a new number or address. */
-int correction_reopen(Txn *tx, Subject *s, const CaseEvent *event, Act *act) MUST_CHECK;
+/* Asks for the call again after a new phone number or email address. It reopens an unreachable case, and reminds the
+ * owner of an open one. Call it once the correction has been applied. */
+int correction_resume_call(Txn *tx, Subject *s, const Case *before, const CaseEvent *event, Act *act) MUST_CHECK;
 int resolve_correct(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
 bool correction_is_repeated(const Txn *tx, const Act *act, const CaseEvent *known);
 int bounce_record(Txn *tx, Subject *s, CaseEvent *event) MUST_CHECK; /* of an attempt: which number or address is dead */

@@ -8,6 +8,5 @@
 int score_versions_store(Txn *tx) MUST_CHECK;
 void score_versions_prefetch(Txn *tx);
 
-/* Makes the age and the deadline of a flagged response that is not stored yet count from the last edit of its score.
- * If there was such an edit, updates the response's submission time and *is_too_old; otherwise changes neither. */
-int response_redate_to_edit(Txn *tx, const KeptResponse *kept, bool *is_too_old) MUST_CHECK;
+/* Finds when the score of a response that is not stored was last edited; *ret is unset if it was not. */
+int response_score_edit_time(Txn *tx, const KeptResponse *kept, WallTime *ret) MUST_CHECK;

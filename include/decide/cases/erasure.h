@@ -7,6 +7,7 @@
 #pragma once
 
 #include "store/dead_letters.h"
+#include "store/polls.h"
 #include "store/responses.h"
 #include "txn/txn.h"
 
@@ -24,6 +25,16 @@ typedef struct FoundLetters {
         int64_t up_to; /* the last row that was searched */
 } FoundLetters;
 
+typedef struct FoundWebhook {
+        StoredWebhook row;
+        bool is_theirs; /* as in FoundLetter */
+} FoundWebhook;
+
+typedef struct FoundWebhooks {
+        FoundWebhook *items;
+        size_t count, capacity;
+} FoundWebhooks;
+
 /* The identifiers of one person: customer IDs, email addresses and case IDs. An erasure stores a mark for each. */
 typedef struct ErasureIds {
         Text *items;
@@ -39,15 +50,18 @@ size_t erasure_marks(Text keys, Text id, Arena *arena, Text **ret);
 /* Adds the dead letters that mention one of the IDs to *letters, continuing after letters->up_to. Only reads the
  * database. */
 int erasure_find_letters(Session *session, ErasureIds ids, Arena *arena, FoundLetters *letters) MUST_CHECK;
+/* Lists the webhooks that wait for Kafka and mention one of the IDs. Only reads. A body with several responses is left
+ * out, because it must reach Kafka for the other customers; the erasure's mark applies when it is consumed. */
+int erasure_find_webhooks(Session *session, ErasureIds ids, Arena *arena, FoundWebhooks *ret) MUST_CHECK;
 /* Sets *ret to when the customer's erasure was requested; unset if it never was. Only reads. */
 int erasure_requested_at(Session *session, Text customer, Arena *arena, WallTime *ret) MUST_CHECK;
 
-/* Stores an erasure request and erases the customer's dead letters, in a transaction of its own. `letters` has the
- * result of an earlier search on a reader, so that the writer need only search the newer ones. */
+/* Stores an erasure request and erases the customer's dead letters and stored webhooks, in a transaction of its own.
+ * `letters` has the result of an earlier search on a reader, so that the writer need only search the newer ones. */
 int erasure_request(Session *session, ErasureIds ids, WallTime now, Arena *arena, FoundLetters *letters) MUST_CHECK;
 /* These two are for code that stores marks without erasure_request(). Call erasure_begin() before adding the marks,
- * and erasure_sweep_letters() once the session has reloaded. The latter erases the dead letters up to `until` that
- * match any mark. */
+ * and erasure_sweep_letters() once the session has reloaded. The latter erases the dead letters up to `until`, and
+ * the stored webhooks, that match any mark. */
 int erasure_begin(Txn *tx, WallTime at) MUST_CHECK;
 int erasure_sweep_letters(const Txn *tx, WallTime until) MUST_CHECK;
 

@@ -21,3 +21,6 @@ DEFINE_CLEANUP(Classifier, classifier_free)
  * that is NULL, and the rest of *ret_kept is not set. For an unreadable record, *ret_fault says why it is unreadable. */
 RecordClass classifier_process(Classifier *classifier, const SurveyRecord *record, KeptResponse *ret_kept,
                                const char **ret_fault);
+
+/* The same for a record that an operator replays, of which only the scores are observed: see observe_replayed_record(). */
+RecordClass classifier_replay(Classifier *classifier, const SurveyRecord *record, bool was_read, KeptResponse *ret_kept);

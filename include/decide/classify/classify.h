@@ -4,6 +4,8 @@
 #pragma once
 
 #include "config/config.h"
+#include "math/score.h"
+#include "rules/guest.h"
 
 /* One response as it stands in Kafka. format/decode.h has already turned Avro or Protobuf into JSON. */
 typedef struct SurveyRecord {
@@ -33,8 +35,10 @@ typedef struct Classification {
         const SurveyRecord *record;
         RecordClass kind;
         const char *fault; /* Why the record holds no response, as a static string; NULL if it holds one. */
+        bool has_id;       /* `response` can be read. An ignored record may lack one. */
         Verdict verdict;   /* Set unless the record is unreadable or ignored. */
         Response response; /* It points into the record's JSON and the scratch arena. */
+        ScoreHistory score_history; /* The stage "observe" sets it. */
 } Classification;
 
 void classify_record(const SurveyRecord *record, Arena *scratch, Classification *ret);
@@ -57,9 +61,6 @@ bool classification_says_customer_left(const Classification *c);
 uint64_t classification_unreadable_fields(Classification *c);
 
 /* ---- questions about any response ---- */
-
-/* Returns whether the response names no customer, and its source only counts such responses. */
-bool response_is_anonymous(Response *r);
 
 /* Returns whether the response matches its source's `ignore` condition. */
 bool response_is_ignored(Response *r);

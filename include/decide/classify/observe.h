@@ -23,6 +23,9 @@ Observer *observer_free(Observer *observer);
 TallyList observe_record(Observer *observer, Classification *c, Arena *scratch);
 void observer_add_tallies(Observer *observer, TallyList tallies);
 
+/* Counts the scores of a replayed record if they were not counted before. was_read: the daemon had read the record. */
+void observe_replayed_record(Observer *observer, Classification *c, bool was_read);
+
 /* Sets where the mapping's health is recorded: one Fit for each source, in the configuration's order, or NULL for nowhere.
  * The full check costs more than classifying does, so only the next `samples` records get it. */
 void observer_sample_mapping(Observer *observer, Fit *fits, int samples);

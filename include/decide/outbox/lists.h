@@ -5,9 +5,7 @@
 #include "txn/subject.h"
 
 enum {
-        LIST_SHOWN_MAX = 10, /* entries in a message; the page has all */
-        SUMMARY_SHOWN_IN_CHAT = 20,
-        SUMMARY_SHOWN_IN_MAIL = 50
+        LIST_SHOWN_MAX = 10 /* entries in a message; the page has all */
 };
 
 /* gate.c */
@@ -24,24 +22,6 @@ int outbox_entries_update(Txn *tx, Subject *s, const CaseEvent *event, const Cas
 int outbox_list_dispatch(Txn *tx, Delivery *list) MUST_CHECK;
 /* This case came too late to alert: it goes onto the next list of whoever has the catch-all. */
 int outbox_enqueue_too_old(Txn *tx, Subject *s, const Case *c) MUST_CHECK;
-
-/* daily_summary.c */
-/* Brings a summary that is about to leave up to date. Returns the number of lines to show, in the order of their sections;
- * 0: none is worth a message. The lines are in tx->arena, and notes that it rewrites are in `memory`. */
-int daily_summary_collect(Txn *tx, const Delivery *list, Arena *memory, Delivery **ret_lines,
-                          SummaryCounts *ret_counts) MUST_CHECK;
-/* Returns 1 if the list is a summary, and an escalation to its reader is just being sent. The summary waits for the
- * result, for at most a minute, because it omits the case only if that escalation is accepted. */
-int daily_summary_awaits_escalation(Txn *tx, const Delivery *list) MUST_CHECK;
-int daily_summary_describe(Txn *tx, Subject *s, const Delivery *line) MUST_CHECK; /* adds the assignee's absence to s->occasion */
-
-/* summary_lines.c. The lines are not stored; the functions return their count. */
-int summary_lines_compute(Txn *tx, Text reader, Delivery **ret) MUST_CHECK; /* a case may have several */
-/* The lines that this case causes if it stays open and no step reports its missed deadline first. Each is due with a summary
- * after `after`. Absences count as of `at`. */
-int summary_unreported_lines(Txn *tx, const Subject *s, WallTime after, WallTime at, Delivery **ret) MUST_CHECK;
-int summary_miss_is_reported(Txn *tx, const Case *c, Text reader) MUST_CHECK; /* 1 or 0; also to their substitute */
-bool summary_is_silenced(const Txn *tx, const Case *c, Message message);
 
 /* pending.c */
 typedef struct ListSight { /* of all its channels together */

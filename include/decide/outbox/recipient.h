@@ -43,8 +43,6 @@ typedef enum Quoting {
 /* Returns what the message may quote to its recipient (check 3). It uses c instead of s->c. */
 Quoting recipient_quoting(const Txn *tx, const Subject *s, const Case *c, const Delivery *row);
 
-/* Returns who is responsible for the follow-up, or for the case if `work` is NULL. Substitutes are not considered. */
-Party responsible_party(Txn *tx, const Subject *s, const FollowUp *work);
 /* Returns why a substitute gets this person's messages at `at`, or COVER_NONE if the person gets them. */
 CoverWhy recipient_cover_reason(const Txn *tx, Text person, WallTime at);
 /* Like recipient_cover_reason(), but also counts the person as unreachable if this message has failed on all their
@@ -55,7 +53,13 @@ CoverWhy recipient_message_cover_reason(const Txn *tx, const Delivery *row, Text
 Party recipient_substitute(Txn *tx, const Delivery *row, Text person, Text excluded, WallTime at);
 /* Returns the delegate who takes this escalation or customer's message, and from when, if `meant` has a day off at `at`. */
 DayOffCover recipient_day_off_cover(Txn *tx, const Subject *s, const Delivery *row, Text meant, WallTime at);
-TextList recipient_operators(Txn *tx); /* Returns the operators and their substitutes. */
+/* Returns whether the message asks for an item of this person that a substitute has. That outlasts an absence if days
+ * off follow it. */
+bool recipient_work_is_covered(Txn *tx, const Subject *s, const Delivery *row, Text person, WallTime at);
+/* Returns the operators and their substitutes or, if none of them can be reached, those of operators_fallback(). */
+TextList recipient_operators(Txn *tx);
+/* Returns whether a notice for the operators could reach any of these persons. */
+bool recipient_any_is_reachable(const Txn *tx, const Text *ids, size_t count);
 
 /* forward.c */
 

@@ -21,6 +21,9 @@ int review_forward_if_reviewer_changed(Txn *tx, Subject *s, Delivery *row) MUST_
 /* Sends the unopened reviews of people who are away or have left to their substitutes. Safe to repeat. */
 int reviews_cover(Txn *tx) MUST_CHECK;
 
+/* Asks for the review once more, because the customer has changed the comment. */
+int review_request_again(Txn *tx, Subject *s, int64_t number) MUST_CHECK;
+
 typedef struct ReviewItem {
         int64_t number;
         int64_t customer_case; /* the customer's unclosed case; 0: none */

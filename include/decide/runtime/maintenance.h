@@ -33,6 +33,7 @@ typedef struct Maintenance {
         bool is_stopping;
         Backup *backup; /* the running backup, or NULL */
         LastBackup last_backup;
+        WallTime first_started_at; /* on this database; only set while it has no backup */
         char backup_failure[640]; /* why the last rotated backup failed; "" if a backup has succeeded since */
         MonoTime started_at, backup_retry_at;
         StoreCheck check, check_found; /* The reader thread owns check_found while check_under_way is set. */

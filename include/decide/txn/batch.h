@@ -46,8 +46,10 @@ struct Act {
         bool is_customers; /* The customer is the actor: see act_by_customer(). */
         bool is_mark; /* Staff record what a customer's message means: see cases/mark.h. */
         bool has_meaning; /* CONTACT, MESSAGE: the form also said what the customer's reply to "Is it resolved?" meant. */
+        int64_t checks;   /* NOTE: it only says that the outcome looks right, as of this event; see cases/outcome_check.h */
         bool is_by_former_owner; /* CONTACT: see former_owner_call_counts() */
         bool is_bulk; /* ASSIGN: part of a bulk reassignment, whose notifications are grouped */
+        Text from;    /* With is_bulk: only this assignee's item `event` moves, and the case keeps its owner. */
         int32_t expected; /* the case's sequence as the actor last saw it; 0: not checked */
         int64_t unread_from; /* the first event that the actor's page or notification did not show; 0: unknown */
         WallTime at;                            /* when the action was done; unset: the same as told_at */
@@ -202,6 +204,7 @@ typedef enum Duty {
         DUTY_ABSENCES,
         DUTY_AUDIT,
         DUTY_POLLS,
+        DUTY_WEBHOOKS,
         DUTY_MAX,
 } Duty;
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "config/config.h"
+#include "math/score.h"
 #include "math/tally.h"
 
 /* What a record means for the review list. */
@@ -24,12 +25,14 @@ typedef struct KeptResponse {
          * cases/age.h. */
         bool is_too_old;
         TallyList tallies; /* The daily counts to which it adds, if the writer finds that it is new. */
+        ScoreHistory score_history;
 
         /* These are the other reasons to keep a response. */
         ReviewEffect review;
         bool is_promoter;      /* The customer is to be thanked. */
         bool declines_contact; /* The customer asks for no contact, and an overriding rule honours that. */
         bool has_left;         /* The rule pilot.left says that the customer has left. */
+        bool may_be_edit;      /* A response with this ID may have been stored or listed for review lately. */
         bool may_be_second;    /* The customer may have had a recent case, for which this response would be the follow-up score. */
 
         /* The intake adds how the record arrived. */

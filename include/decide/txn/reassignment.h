@@ -3,7 +3,9 @@
 
 #include "txn/subject.h"
 
-#define CHOICE_BULK "reassigned together with other cases" /* stored at the start of CaseEvent.choice */
+/* These are stored at the start of CaseEvent.choice. */
+#define CHOICE_BULK "reassigned together with other cases"
+#define CHOICE_SEVERITY "rerouted at severity"
 
 /* Returns 1 if a bulk reassignment caused this notification, 0 if not, or a negative errno. c may be NULL. */
 int reassignment_is_bulk(Txn *tx, const Case *c, const Delivery *row) MUST_CHECK;

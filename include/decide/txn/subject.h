@@ -23,6 +23,7 @@ typedef struct Subject {
         Text thread;    /* the receipt of the first message that its reader got of the case, for news that stand below it */
         const EventRow *last_act; /* of a person, if it can be taken back and somebody has to know it */
         const Linked *linked;     /* see subject_link() */
+        bool is_only_case;        /* the case is opening, and its customer ID has no other */
         Credit *credit;           /* see subject_credit() */
         const AboutList *list;    /* of a list, which has nothing else but its memory */
         const AboutCustomer *customer; /* of a message to the customer */
@@ -64,8 +65,8 @@ Text txn_actor_name(const Txn *tx, Text by); /* "an administrator" */
 int case_settled_by(Txn *tx, const Case *c, const CaseEvent **ret) MUST_CHECK;
 /* Fills the scene for this owner; the response's route gives the list of whom to inform. */
 void subject_scene(Txn *tx, Subject *s, Party owner);
-Party txn_catch_all(Txn *tx);
-Staff txn_staff(Txn *tx);
+Party txn_catch_all(const Txn *tx);
+Staff txn_staff(const Txn *tx);
 Party owner_successor(Txn *tx, const Subject *s); /* whom a new response like this one would go to */
 const Person *txn_recipient(const Txn *tx, const Delivery *row); /* NULL: a channel, or they have left */
 bool owner_is_gone(const Txn *tx, Text owner);
@@ -83,5 +84,6 @@ int linked_find(Txn *tx, const Case *c, Linked **ret) MUST_CHECK; /* returns the
 int subject_link(Txn *tx, Subject *s, const Case *c) MUST_CHECK;
 /* For a response to review: finds the customer's unclosed live case, of the same source or entered by staff. */
 int subject_link_review(Txn *tx, Subject *s) MUST_CHECK;
-/* The case whose contact stands for a call of this severity, too; 0: none, the customer is to be called. */
-int cooldown_find_contact(Txn *tx, Text customer, Severity severity, int64_t *ret) MUST_CHECK;
+/* The case whose contact stands for a call of this severity to the author of r, too; 0: none, the customer is to be
+ * called. r may be NULL. */
+int cooldown_find_contact(Txn *tx, Text customer, Response *r, Severity severity, int64_t *ret) MUST_CHECK;

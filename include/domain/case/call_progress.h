@@ -24,6 +24,11 @@ typedef struct CallProgress {
 
 CallProgress call_progress(const Case *c, WallTime now);
 
+/* Returns when the next attempt is due, or WALL_NONE if there is no wait. After the last attempt that pauses escalation,
+ * the next is due when it would count towards "unreachable". A more severe response ends the wait, and so does a
+ * corrected phone number, which unsets apart_until. */
+WallTime call_retry_starts_at(const Case *c);
+
 /* Returns when an open case's call is due: at the deadline, or when the wait for an appointment's result ends. */
 WallTime call_due_at(const Case *c);
 

@@ -169,12 +169,6 @@ typedef struct FollowUp {
         WallTime notified_at; /* see overdue.h: the scheduled sending time of the last message to `who`; may be unset */
 } FollowUp;
 
-/* Commitments and calls have a time that staff chose, and that the customer may know. */
-static inline bool follow_up_can_be_silenced(const FollowUp *f)
-{
-        return wall_is_set(f->next_at) && f->kind != FOLLOW_UP_COMMITMENT && f->kind != FOLLOW_UP_CALL;
-}
-
 /* The new assignee has not had the reminder. */
 static inline FollowUp follow_up_reassigned(FollowUp f, Text who)
 {
@@ -474,6 +468,7 @@ typedef struct CaseEvent {
 
         bool wants_answer;      /* the customer has written something that staff have to answer */
         bool answers;           /* everything that the customer has written so far */
+        int32_t checks;         /* NOTE, AMEND: a manager has checked the outcome up to this event; 0: none has */
         bool leaves_unmarked;   /* it answers a reply to the closing question, and nobody has said what that meant */
         bool is_mark;           /* staff say what the customer's message means (cases/mark.h); UNDO: of such an event */
         bool keeps_appointment; /* an appointment is ahead, and only a close or a cancellation ends it early */

@@ -3,7 +3,7 @@
  * The summary includes the daily lists, messages that repeat at intervals of a day or longer, and notifications to a
  * manager about other people's work. Four of the latter are still sent at once: an escalation step for an unreached
  * customer, a colleague's request for help, a customer's "not resolved", and a lost customer. The summary is a
- * grouped notification (outbox/grouping/list.c), so each line is a stored delivery.
+ * grouped notification (outbox/grouping/list.c), so each line is a stored delivery. outbox/summary.h assembles it.
  * Pure. */
 #pragma once
 
@@ -29,7 +29,6 @@ typedef struct SummaryCounts {
         int64_t lines, overdue, waiting, outcomes, reviews;
         bool is_about_team;
         bool has_merged_work; /* a line stands for several messages */
-        bool is_partial;      /* not all queued entries were read */
 } SummaryCounts;
 
 /* Returns LIST_OF_SUMMARY if the message belongs in the reader's daily summary, otherwise list_kind(). Every pointer
@@ -38,11 +37,10 @@ ListKind daily_summary_list_kind(const Delivery *d, const Person *reader, const 
 /* Returns whether the repeats of this escalation step go into the summary instead of being sent separately. */
 bool daily_summary_takes_repeats(const Rung *step);
 SummarySection daily_summary_section(const Delivery *entry);
+SummarySection daily_summary_section_of_kind(Message message); /* of a message that no step has sent */
+/* Returns whether the entry reminds of open work: a step, a repeat or a missed deadline. Any other entry is news. */
+bool daily_summary_is_reminder(const Delivery *entry);
 
-/* Returns the kind of message that reports the work as overdue. Here and in the next function, a NULL work stands
- * for the first contact with the customer. */
-Message overdue_work_message_kind(const FollowUp *work);
-bool work_or_first_contact_is_overdue(const Case *c, const FollowUp *work, WallTime now);
 /* Returns whether the contact met the response deadline, but was recorded after the deadline had passed. */
 bool daily_summary_is_correction(const Case *c, WallTime recorded_at);
 /* Returns the time of the first summary after `after` that may be sent because of a missed deadline. One of the

@@ -36,6 +36,8 @@ enum {
 
         OCCURRENCE_OWN = -1, /* The store substitutes a new number, so the message is never taken for a duplicate. */
         OCCURRENCE_FORMER_OWNER = 1, /* Of MESSAGE_CLAIMED: see delivery_is_to_former_owner(). */
+        OCCURRENCE_CUSTOMER_NOTE = 1, /* Of MESSAGE_NOTE: see delivery_is_customer_note(). */
+        OCCURRENCE_GROUPED_NOTE = 2,  /* Of MESSAGE_NOTE: see delivery_grouped_event_count(). */
         /* The epoch of grouped notifications. Other messages without a case have epoch 0, until a review is
          * forwarded. */
         EPOCH_OF_LISTS = 1,
@@ -64,8 +66,8 @@ DeliveryKey delivery_key_of_sync(void);
 DeliveryKey delivery_key_of_work_list(WallTime changed_at);
 DeliveryKey delivery_key_of_leaver(int64_t last_day);
 
-/* follow_up is NULL if the line is about the case itself. */
-DeliveryKey delivery_key_of_summary_line(int64_t day, const FollowUp *follow_up);
+/* follow_up_number is 0 if the line is about the case itself. */
+DeliveryKey delivery_key_of_summary_line(int64_t day, int32_t follow_up_number);
 
 /* Returns the key of a message to the customer. Kinds up to MESSAGE_CUSTOMER_TRIED are sent once per opening of the
  * case, a confirmation once per appointment, and the others once per event. is_repeat makes the key differ from the
@@ -114,17 +116,6 @@ static inline int32_t delivery_step(const Delivery *d)
         return d->message == MESSAGE_ALERT_FAILED ? d->occurrence : d->rung;
 }
 
-static inline bool delivery_is_of_event(const Delivery *d, int32_t sequence)
-{
-        return d->rung == -sequence;
-}
-
-/* Returns the sequence of the case's event that caused the message, or 0 if none did. */
-static inline int32_t delivery_causing_event(const Delivery *d, const Case *c)
-{
-        return d->rung < 0 && -d->rung <= c->sequence ? -d->rung : 0;
-}
-
 /* Returns whether the delivery is a line of a daily summary that is computed from the case's state, and not caused
  * by a step or an event. */
 static inline bool delivery_is_computed_line(const Delivery *d)
@@ -167,10 +158,44 @@ static inline bool delivery_is_help_request(const Delivery *d)
         return d->message == MESSAGE_HELP_NEEDED && !delivery_is_of_step(d);
 }
 
+/* A substitute's notice of a request for help has a key of its own, but repeats the event that asked. */
+static inline bool delivery_is_of_event(const Delivery *d, int32_t sequence)
+{
+        return delivery_is_help_request(d) ? d->sequence == sequence : d->rung == -sequence;
+}
+
+/* Returns the sequence of the case's event that caused the message, or 0 if none did. */
+static inline int32_t delivery_causing_event(const Delivery *d, const Case *c)
+{
+        if (delivery_is_help_request(d))
+                return d->sequence;
+        return d->rung < 0 && -d->rung <= c->sequence ? -d->rung : 0;
+}
+
+/* Returns whether that request is still unanswered. It outlasts a contact and a transfer. */
+static inline bool delivery_is_open_help_request(const Case *c, const Delivery *d)
+{
+        const FollowUp *request = delivery_is_help_request(d) ? follow_up_find(c->follow_ups, d->sequence) : NULL;
+        return request && request->kind == FOLLOW_UP_HELP;
+}
+
 /* Returns whether the delivery passes on a message from the customer, as opposed to a colleague's note. */
 static inline bool delivery_is_customer_note(const Delivery *d)
 {
         return d->message == MESSAGE_NOTE && d->occurrence > 0;
+}
+
+/* A grouped note passes on all the customer's messages in a range of events that ends with its own. Returns the length
+ * of that range, or 0 for any other delivery. */
+static inline int32_t delivery_grouped_event_count(const Delivery *d)
+{
+        return delivery_is_customer_note(d) ? d->occurrence - OCCURRENCE_CUSTOMER_NOTE : 0;
+}
+
+/* Extends a grouped note's range to the messages of the earlier one that it replaces. */
+static inline void delivery_add_grouped_events(Delivery *d, const Delivery *replaced)
+{
+        d->occurrence = MAX_OF(d->occurrence, replaced->occurrence + d->sequence - replaced->sequence);
 }
 
 /* Returns whether the delivery tells a person that they have lost a case, as opposed to the news that a group's open case
@@ -244,4 +269,22 @@ static inline int32_t delivery_follow_up_number(const Delivery *d)
 static inline const FollowUp *delivery_follow_up(const Case *c, const Delivery *d)
 {
         return is_of_follow_up(d->message) ? follow_up_find(c->follow_ups, delivery_follow_up_number(d)) : NULL;
+}
+
+/* Like delivery_follow_up(), but also for the two messages whose key does not name their work: a request for help, and
+ * a customer's message. */
+static inline const FollowUp *delivery_work(const Case *c, const Delivery *d)
+{
+        if (delivery_is_help_request(d))
+                return follow_up_find(c->follow_ups, d->sequence);
+        if (!delivery_is_customer_note(d))
+                return delivery_follow_up(c, d);
+        const FollowUp *reply = follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
+        return reply && reply->number <= d->sequence ? reply : NULL;
+}
+
+/* Returns whether a message about a piece of work asks its reader to do it, as opposed to an escalation or news. */
+static inline bool delivery_asks_for_work(const Delivery *d)
+{
+        return delivery_is_help_request(d) || (delivery_is_to_assignee(d) && d->message != MESSAGE_COMMITMENT_SETTLED);
 }

@@ -1,8 +1,8 @@
 /* follow_up.h - what people are asked about a case beside its ladder: whether a planned call took place, how a
  * conversation ended, whether a promise to the customer was kept.
  *
- * A call and an outcome are asked about once, in working hours. Work with a due time follows overdue.h. If its assignee has
- * left, the owner of the case is asked.
+ * A call and an outcome are asked about once, in working hours. Work with a due time follows overdue.h. work.h says
+ * whose each one is.
  * Pure; called before case_step(), which stores what is found here with the event. */
 #pragma once
 
@@ -15,19 +15,14 @@ void follow_up_outcome(const LadderScene *scene, const Case *c, Arena *arena, Ca
 /* is_new_to_them: somebody else has promised it; they are told at once. */
 void follow_up_commitment(const LadderScene *scene, const Case *c, Party keeper, bool is_new_to_them, Arena *arena,
                           CaseEvent *event);
-void follow_up_reschedule(const LadderScene *scene, const FollowUp *f, Arena *arena, CaseEvent *event); /* to its due_at */
+/* To the event's due_at. */
+void follow_up_reschedule(const LadderScene *scene, const Case *c, const FollowUp *f, Arena *arena, CaseEvent *event);
 /* An appointment or a commitment gets another keeper, who is notified unless the event is their own or hands
  * the case over to them. */
 void follow_up_move(const LadderScene *scene, const FollowUp *f, Party keeper, Arena *arena, CaseEvent *event);
 void follow_up_add(CaseEvent *event, FollowUp f, Arena *arena); /* as it is */
 /* There is nothing more to ask. */
 void follow_up_end(const FollowUp *f, Arena *arena, CaseEvent *event);
-
-/* Announces an appointment, a commitment or a waiting message to somebody who does not know of it. */
-static inline Message follow_up_message(const FollowUp *f)
-{
-        return f->kind == FOLLOW_UP_CALL ? MESSAGE_APPOINTMENT : f->kind == FOLLOW_UP_REPLY ? MESSAGE_UNANSWERED : MESSAGE_COMMITMENT;
-}
 
 /* Those that are due: who is asked, and when again. */
 void follow_ups_ask(const LadderScene *scene, const Case *c, Arena *arena, CaseEvent *event);

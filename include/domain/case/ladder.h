@@ -63,6 +63,10 @@ StepList ladder_tell_alert_failed(const LadderScene *scene, StepList waiting, Ar
 /* The clock looks at an open case: the event with the steps as they stand now. */
 CaseEvent ladder_due(const LadderScene *scene, const Case *c, AlertState alert, WallTime told_at, Arena *arena);
 
+/* Makes an event of ladder_due() remind the owner that the next attempt is due now. "Overdue" and the escalation wait for
+ * least_notice, unless the case has had more attempts than may pause it. ladder_due() does this itself when a pause ends. */
+void ladder_remind_of_retry(const LadderScene *scene, const Case *c, Arena *arena, CaseEvent *due);
+
 /* The owner, or the members of the owning group, told `message` in their own working hours. */
 StepList ladder_tell_owner(const LadderScene *scene, Message message, Arena *arena);
 

@@ -15,10 +15,9 @@
 #include "case/ladder.h"
 
 /* Returns whether this kind of follow-up gets reminders and escalations by the rule above. */
-bool overdue_applies(FollowUpKind kind);
-Message overdue_message_kind(FollowUpKind kind);
+bool overdue_applies(const FollowUp *work);
 /* Returns the interval at which the notifications about overdue work repeat. */
-Delay overdue_interval(const Policy *policy, FollowUpKind kind);
+Delay overdue_interval(const Policy *policy, const FollowUp *work);
 
 /* Returns the commitment or resolution with its reminder scheduled and its notification state reset. Call it
  * whenever due_at is new. */
@@ -29,9 +28,3 @@ FollowUp reply_follow_up_new(const LadderScene *scene, const Case *c, int32_t nu
 
 /* Returns the messages to send now, and sets work->next_at to the time of the next ones. Call it at work->next_at. */
 StepList overdue_notify(const LadderScene *scene, FollowUp *work, Arena *arena);
-
-/* Returns whether the owner has to answer the customer's message, whoever was given it. A substitute has it only until
- * the owner is back. A part-timer's delegate keeps it, because no notice tells the owner of it after a day off. */
-bool reply_is_owners_work(const Staff *staff, Party owner, const FollowUp *reply);
-/* Returns whether the message was given to somebody else, who no longer has to answer it. */
-bool reply_has_returned(const Staff *staff, const Case *c, const FollowUp *reply);

@@ -9,7 +9,7 @@
 
 /* What the substitute is wanted for. An absence and a departure need cover for all of these. */
 typedef enum Covering {
-        /* Work that the person already has. It waits over a day off. */
+        /* Work that the person already has. An absence counts until they are at work again. Otherwise the work waits over a day off. */
         COVERING_CURRENT_WORK,
         /* New work. An absence counts from the end of the last working day before it. Whether a day off counts depends
          * on the deadline: see ladder_day_off_owner(). */

@@ -57,11 +57,18 @@ typedef struct ScoreList {
         size_t count, capacity;
         ScoreVersion *versions; /* Responses from sources with `updates`, in the order read. The cells do not count them. */
         size_t version_count, version_capacity;
-        Text ids; /* The hashed IDs of the responses that were counted: see classify/recent_ids.h. */
+        Text ids; /* The entries of the responses that were counted: see classify/recent_ids.h. */
 } ScoreList;
+
+/* What a record's scores have to do with the earlier records of its response. */
+typedef struct ScoreHistory {
+        bool is_undated_edit; /* A score has changed, but the submission time has not. */
+        bool is_seen;         /* Earlier records had each of these scores. */
+} ScoreHistory;
 
 /* Returns the value's position on its scale, clamped to 0..1. */
 double score_fraction(double value, double scale_min, double scale_max);
+int score_bucket(double fraction);
 void score_add_fraction(ScoreHistogram *h, double fraction, int times); /* times = -1 removes a score. */
 void score_add(ScoreHistogram *h, double value, double scale_min, double scale_max);
 void score_counts_add(ScoreCounts *to, const ScoreCounts *more);

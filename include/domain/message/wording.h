@@ -35,6 +35,7 @@ typedef struct FactTable {
 typedef struct AttemptAuthors {
         bool has_others;       /* somebody else made at least one */
         bool is_owner_missing; /* the owner has recorded neither an attempt nor an appointment */
+        bool has_owner_note;   /* the owner has written a note, which may well report a call or a visit */
         Text latest;           /* the name of whoever made the latest; absent unless has_others, or if it is unknown */
 } AttemptAuthors;
 
@@ -45,12 +46,21 @@ typedef enum MissReason {
         MISS_AWAY,
         MISS_DAY_OFF,
         MISS_ALERT_DELAYED,
+        MISS_NO_WORKING_TIME, /* They have still had less than the policy's least_notice. */
 } MissReason;
 
 typedef struct MissContext {
         MissReason reason;
         Text former; /* MISS_TAKEN_OVER: the name of whoever had the work before */
 } MissContext;
+
+/* What a summary line says of one item of work, beyond what the case has stored. */
+typedef struct WorkContext {
+        bool is_overdue;
+        MissContext miss;
+        WallTime back_at; /* when the assignee returns; unset: they work today */
+        Text substitute;  /* the name of whoever acts on the item now; absent: the assignee does */
+} WorkContext;
 
 /* What the case's history adds to a message. */
 typedef struct Occasion {
@@ -62,12 +72,11 @@ typedef struct Occasion {
         Text message; /* the customer's, as written */
         Text excerpt; /* of that message, as the note or the next steps quote it */
         int32_t quoted_event; /* the sequence of that message; 0: none is quoted */
+        Text latest_note; /* an escalation or a hand-over: the sentence that quotes a colleague's latest note */
         FactTable earlier; /* complaints that the newest response would otherwise hide; without a text */
-        WallTime back_at;  /* a summary line: when the assignee returns; unset: they work today */
-        Text substitute;   /* who has their work until then; may be absent */
         AttemptAuthors attempts;
-        MissContext missed_call;        /* a summary line: of the first contact */
-        const MissContext *missed_work; /* likewise, one for each of the case's follow-ups; may be NULL */
+        WorkContext own_work;              /* a summary line: of the case's own item */
+        const WorkContext *follow_up_work; /* likewise, one for each of the case's follow-ups; may be NULL */
 } Occasion;
 
 /* Everything a message can be about. Persons may be NULL. Texts absent where unknown. */
@@ -186,8 +195,8 @@ TextList wording_other_scores(const Facts *facts, Arena *arena); /* than that of
 Text wording_attempt(Arena *arena, const Reader *reader, WallTime now, const Case *c); /* "voicemail at 10:05"; absent: none */
 Text wording_attempt_author(Arena *arena, const Facts *facts, Text attempt); /* adds "(by Ana Lima)" unless only the owner has tried */
 
-/* Who else is in touch: one sentence. */
-Text wording_linked(Arena *arena, const Reader *reader, WallTime now, const Linked *linked);
+/* Returns one sentence that says who has the case that is linked to c. It may be the reader. */
+Text wording_linked(Arena *arena, const Reader *reader, Text reader_id, WallTime now, const Case *c, const Linked *linked);
 
 Text wording_zone(Arena *arena, const Zone *zone); /* for customers: "Europe/London", "UTC", "UTC+2" */
 Text wording_date(Arena *arena, const Language *language, Civil at); /* "25 Dec" */

@@ -107,7 +107,7 @@
         X(SINGLE, "single", "set if a list has only one entry") \
         X(APPOINTMENT_RESULT, "appointment_result", "in an open case: \"The appointment was cancelled\", or what else became of it") \
         X(DEADLINE_MET, "deadline_met", "set if an appointment has met the deadline of an open case") \
-        X(NOT_TRIED, "not_tried", "set if no attempt or appointment is recorded in an open case") \
+        X(NOT_TRIED, "not_tried", "set if an open case has no attempt or appointment, and no note by its owner") \
         X(NOT_REACHED, "not_reached", "set instead if attempts have not reached the customer") \
         X(NO_RESULT, "no_result", "set instead if the appointment has passed without a recorded result") \
         X(CANCELLED, "cancelled", "set instead if the appointment was cancelled") \

@@ -30,6 +30,8 @@ void absences_sort(AbsenceList *list, const Roster *roster);
 bool absence_is_replaced(const Absence *a, const Absence *by);
 
 const Absence *absence_at(AbsenceList list, Text person, WallTime t); /* NULL: they are there */
+/* Like absence_at(), but an absence counts until the person is at work again. */
+const Absence *absence_until_return(AbsenceList list, Text person, WallTime t);
 WallTime absence_ends(AbsenceList list, Text person, WallTime t);     /* with all that follow without a gap; t: none */
 WallTime absence_back_at(AbsenceList list, Text person, WallTime t);  /* likewise, and at work again */
 WallTime absence_begins(AbsenceList list, Text person, WallTime t);   /* from t on; WALL_NEVER */

@@ -33,6 +33,7 @@ typedef struct Person {
         Text chat_name;       /* Mattermost user name; absent: the id */
         Text key;             /* see person_key(); absent: the id */
         TextList former_ids;
+        TextList former_names, former_addresses; /* only those that nobody in the roster has now */
         bool gets_daily_summary;
         uint8_t covered_weekdays; /* with cover_days_off: their unit works and they do not; bit 0 is Monday */
 } Person;
@@ -80,7 +81,7 @@ typedef struct Roster {
         const struct RosterNames *names; /* NULL: only exact ids match */
         const struct TerritoryIndex *territory_index; /* NULL: only exact patterns match */
         const struct ListTable *tables; /* as the files have them */
-        const struct Roster *leavers;   /* whose rows were removed; only IDs, keys, names and superiors. NULL: none are known */
+        const struct Roster *leavers;   /* whose rows were removed; only IDs, keys, names, addresses and superiors. NULL: none are known */
 } Roster;
 
 typedef enum Employment {
@@ -97,9 +98,13 @@ void roster_index_people(Roster *roster, WallTime now, Arena *arena);
 void roster_index_territories(Roster *roster, Arena *arena);
 
 /* The id of the person (employed at any time) or group that is meant: the exact id, or else, ignoring case, spacing and
- * Unicode form, an id, a former id, an e-mail address or a name ("Ana Lima", "Lima, Ana"). TEXT_NONE if there is no unique match.
+ * Unicode form, an id, a former id, an e-mail address, a name or a former name ("Ana Lima", "Lima, Ana"). TEXT_NONE if there is no unique match.
  * Of several people with that address or name, only those of the first Employment count, as of roster_index_people(). */
 Text roster_resolve(const Roster *roster, Text written);
+/* Also accepts a former email address, because one export may lag behind another. Settings do not use this: naming
+ * an operator by address is what keeps their rights from passing on with a reused ID. */
+Text roster_resolve_in_table(const Roster *roster, Text written);
+Text roster_resolve_with_leavers(const Roster *roster, Text written); /* also finds those whose rows were removed */
 bool roster_is_ambiguous(const Roster *roster, Text written);
 /* The same, but returns what was written if there is no unique match. */
 Text roster_canonical_id(const Roster *roster, Text written);
@@ -181,6 +186,9 @@ Text roster_manager(const Roster *roster, Party p, WallTime at);
 /* A person's; of a group the one that all of its members have. Absent: none, or nobody. */
 Text party_unit(const Roster *roster, Party p, WallTime at);
 bool roster_has_unit(const Roster *roster, Text unit); /* is it anybody's? */
+/* Returns who gets an escalation step for `director`: party_director(), or the manager's manager if none is named.
+ * Access rights follow party_director() alone. */
+Text roster_director(const Roster *roster, Party p, WallTime at);
 /* Is the leader their manager or director, or that of one above them? Who has left counts where they were last. */
 bool roster_is_under(const Roster *roster, Text id, Text leader, WallTime at);
 
@@ -191,3 +199,10 @@ typedef struct Leaders {
 } Leaders;
 #define LEADER(id) ((Leaders){ { id }, 1 })
 bool roster_is_under_any(const Roster *roster, Text id, const Leaders *leaders, WallTime at);
+
+/* Returns whether the party's working hours include `now`, or begin between then and `due`. */
+static inline bool party_works_before(Party party, WallTime now, WallTime due)
+{
+        const WallTime start = hours_next_open(party_hours(party), party_zone(party), now);
+        return start.us == now.us || wall_before(start, due);
+}

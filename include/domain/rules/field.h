@@ -10,6 +10,7 @@
 #include "rules/embedded_json.h"
 #include "rules/retention.h"
 #include "values/calendar.h"
+#include "values/currency.h"
 
 /* A field's number. Those that the program itself understands come first; the others follow in order of appearance. */
 typedef uint8_t FieldId;
@@ -166,7 +167,9 @@ typedef struct FieldPlace { /* where one source keeps one field */
         size_t placeholder_count;
         bool has_scale, is_reversed; /* the latter: values are mirrored, so that higher is better */
         double scale_min, scale_max;
-        Text unit; /* "EUR"; for people only */
+        Text unit; /* "EUR" */
+        CurrencySet currencies; /* what the unit may mean; 0: it is no currency */
+        bool is_money;          /* its unit is a currency, or it is reports.value */
         char decimal_mark; /* '.' or ','; 0: not configured */
         const Label *labels;
         size_t label_count;
@@ -185,8 +188,9 @@ typedef enum TimestampFormat {
 } TimestampFormat;
 
 typedef enum Anonymous {
-        ANONYMOUS_COUNT,
+        ANONYMOUS_COUNT, /* also of a source that maps nothing that identifies a customer */
         ANONYMOUS_CASE,
+        ANONYMOUS_GUEST, /* the default; see guest.h */
 } Anonymous;
 
 typedef enum StartAt {
@@ -211,8 +215,9 @@ typedef struct Source {
         Text ignore_text;
         const struct Expr *complete; /* NULL: only time tells */
         Span settle, settle_at_most; /* 0: no answer waits */
-        Span updates;                /* 0: what comes again once it is in a case is a repeat */
-        Span max_age;
+        Span updates;                /* as written; 0 if it is not */
+        Span edit_period;            /* `updates`, or else its default; 0 if the source maps no ID */
+        Span max_age, max_delay;     /* see rules/response_age.h */
         Anonymous anonymous;
         bool is_confidential; /* all its answers are only counted, and that is meant */
         bool is_of_churn;     /* it has no score, and exists for the rule pilot.left */
@@ -235,8 +240,20 @@ static inline bool source_is_manual(Text name)
         return text_is(name, MANUAL_SOURCE);
 }
 
-/* For so long after an answer was stored, another record with its id may change it. 0: none does. */
+/* How long the written options let a stored response change. 0: its records are expected to be whole and final. */
 static inline Span source_grows_for(const Source *source)
 {
         return (Span){ MAX_OF(source->settle_at_most.us, source->updates.us) };
+}
+
+/* For so long after a response was stored, another record with its ID may change it. 0: none does. */
+static inline Span source_editable_for(const Source *source)
+{
+        return (Span){ MAX_OF(source->settle_at_most.us, source->edit_period.us) };
+}
+
+/* Returns whether the database keeps each response's scores: see cases/corrections.h. */
+static inline bool source_has_score_versions(const Source *source)
+{
+        return source->updates.us > 0 || source->poll;
 }

@@ -29,8 +29,10 @@ typedef enum ValueWhy {
         WHY_NOT_A_LIST,
         WHY_NO_LABEL,
         WHY_TOO_LONG,  /* a list of more than LIST_ITEMS_MAX */
-        WHY_AMBIGUOUS, /* "1,200"; also of "1.200", which is read as 1.2 */
+        WHY_AMBIGUOUS, /* "1,200"; also of "1.200", which is read as 1.2 unless it is money */
+        WHY_CURRENCY,  /* "$ 5" in a field whose unit is EUR */
         WHY_ENCODED,   /* "Ag==" */
+        WHY_EMBEDDED,  /* its path leads into a string whose JSON cannot be read */
         WHY_MAX,
 } ValueWhy;
 
@@ -54,6 +56,7 @@ typedef struct Value {
                         bool is_array; /* in the record; a single string may hold several choices */
                 } list;
                 const struct Value *raw; /* of a placeholder in a text or list field; NULL in other fields */
+                JsonFault fault;         /* with WHY_EMBEDDED */
         };
 } Value;
 
@@ -75,6 +78,7 @@ static inline const Value *value_raw(const Value *value)
 }
 
 void value_put(const Value *value, JsonWriter *w); /* unknown: null */
+Text value_written(const Value *value, Arena *arena); /* the same, as a text */
 void value_copy(const JsonValue *put, JsonWriter *w); /* once more, what that has written */
 
 Text number_written(double number, Arena *arena); /* as JSON has it: 6, 0.5 */
@@ -116,6 +120,7 @@ typedef struct Response {
         Text entered_by;       /* of a manual complaint: a person's id, until it is erased */
         const char *severity;  /* for the conditions of routes; route.c sets it */
         bool lacks_customer_id; /* once the customer is read: its value was made from contact details, and keeps the `why` */
+        bool is_guest;         /* guest_identify() made its customer ID; not stored */
         Arena *arena;          /* for what reading makes: copies of numbers, lists */
         const JsonValue *root; /* NULL once kept */
         Text branch_key;       /* the last path's first part, and what it found: answers keep their scores together */
@@ -129,9 +134,13 @@ typedef struct Response {
 } Response;
 
 /* Starts reading: the id at once, fields and time when they are asked for. NULL, or why this is no answer: "not a JSON
- * object", "no id" where the source names one, or "id longer than 512 bytes". */
+ * object", "no id" where the source names one, an embedded_json_fault_text() if that is why, or "id longer than 512
+ * bytes". */
 const char *response_read(const Source *source, const FieldTable *fields, const JsonValue *root, const Place *place,
                           Arena *arena, Response *ret) MUST_CHECK;
+
+/* Returns the mapped fields that are inside embedded JSON that cannot be read, one bit for each. */
+uint64_t response_fields_in_broken_json(Response *r);
 
 /* Only that, also of what is no answer. */
 Text response_customer(const Source *source, const FieldTable *fields, const JsonValue *root, Arena *arena);

@@ -40,7 +40,10 @@ typedef struct RuleSet {
         const Rule *rules; /* in order of the files' names, then of the lines */
         size_t count;
         uint64_t scaled_fields; /* bit n: field n has a scale somewhere */
-        bool has_review;
+        bool has_review; /* written or default */
+        /* If no review rule is written, this one lists every unclassified response that has a comment. It is not among
+         * `rules`. NULL if a review rule is written, or no source maps a comment. */
+        const Rule *default_review;
 } RuleSet;
 
 typedef enum VerdictKind {

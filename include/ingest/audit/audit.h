@@ -60,7 +60,7 @@ typedef enum AuditSign {
         SIGN_DUPLICATE,
         SIGN_ONE_CASE,
         SIGN_ALL_FLAGGED,
-        SIGN_LOST, /* dissatisfied, and unclassified, unreadable, or anonymous despite contact details */
+        SIGN_LOST, /* dissatisfied, and unclassified or unreadable */
         SIGN_RULE_CHANGED,
         SIGN_UNCLASSIFIED,
         SIGN_UNREADABLE,

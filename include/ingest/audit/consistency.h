@@ -2,13 +2,11 @@
  * the scheduler. */
 #pragma once
 
-#include "audit/shared_ids.h"
 #include "store/due.h"
 #include "txn/session.h"
 
 typedef struct Consistency {
         Inconsistencies found;
-        SharedIds shared_ids;
         MonoTime next_at;
 } Consistency;
 

@@ -37,6 +37,8 @@ Producer *producer_free(Producer *p); /* done() is not called for records in fli
 
 /* Queues a record. On success done() is called later, never from inside this call; on failure it is not called. */
 int producer_write(Producer *p, const ProducerRecord *record) MUST_CHECK;
+/* Fails the queued records that have not been sent yet, so that they are not written later. */
+void producer_cancel(Producer *p);
 /* Describes a producer's error, for the operator. */
 const char *topic_error_words(int error);
 

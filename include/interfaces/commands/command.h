@@ -29,7 +29,7 @@ typedef struct ActionArgs {
         Text by, key, note, channel, result, at, what, due, to, outcome, cause, amount, reference, credit, from_owner, territory;
         Text name, phone, email, text, as;
         bool may_quote, plan;
-        int64_t unread_from; /* These three are described in Act. Only pages and replies set them. */
+        int64_t unread_from, checks; /* These four are described in Act. Only pages and replies set them. */
         bool has_meaning, is_by_former_owner;
 } ActionArgs;
 bool command_action(Request *q, const ActionArgs *a);

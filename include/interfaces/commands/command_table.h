@@ -136,7 +136,7 @@
         X(CLAIM, "claim", TEAM, ANY, EVENT_CLAIM, ARG_BY_REQUIRED ARG_NOTE, "take a case that belongs to your group", \
           .example = "12 --by ana") \
         X(ASSIGN, "assign", TEAM, ANY, EVENT_ASSIGN, \
-          ARG(PERSON, from_owner, "ID", OR, EXPECTED, CLI_ONLY, .about = "reassign all open cases of this person or group") \
+          ARG(PERSON, from_owner, "ID", OR, EXPECTED, CLI_ONLY, .about = "reassign all open cases and commitments of this person or group") \
           ARG(TEXT, territory, "T", CLI_ONLY, .about = "reassign the open cases of this territory or row of territories.csv") \
           ARG(FLAG, plan, NULL, CLI_ONLY, .about = "dry run: only list the cases") \
           ARG(PERSON, to, "PERSON", EXPECTED, .about = "the new owner: a person or a group") ARG_BY ARG_NOTE, \
@@ -520,7 +520,7 @@
           ARG(TEXT, smtp_password_file, "FILE", .about = "a file with the mail server's password") \
           ARG(TEXT, time_zone, "ZONE", .about = "the time zone, such as Europe/Berlin; default: this machine's") \
           ARG(TEXT, window, "TIME", .about = "the response deadline, such as \"8 working hours\"; default: 24h") \
-          ARG(TEXT, hours, "HOURS", .about = "when reminders and escalations are sent, such as \"Mo-Fr 09:00-17:00\"; default: always") \
+          ARG(TEXT, hours, "HOURS", .about = "when reminders and escalations are sent, or always; default: \"Mo-Fr 09:00-17:00\"") \
           ARG(FLAG, alert_recent, .about = "also send alerts for responses from the last three days that are " \
                                            "already in the topic") \
           ARG(CHOICE, webhook, "SIGNATURE", .choices = WEBHOOK_SIGNATURES, \

@@ -52,7 +52,8 @@
           "Name another owner in the last route of closedloopd.conf, then run closedloopctl reload.") \
         X(OPERATORS_LEFT, WARNING, "cf2de85e498d417dbc6fd7239c552cf5", \
           "all operators have left", \
-          "None of the configured operators is currently in people.csv, so nobody is notified of problems.", \
+          "None of the configured operators is currently in people.csv. Problems are reported to their manager or, " \
+          "failing that, to the catch-all owner.", \
           "Add a current employee to operators in closedloopd.conf, then run closedloopctl reload.") \
         X(ROW_FAULTY, NOTICE, "cb81e3489f9a4765aad51767724fd044", \
           "a configuration entry is invalid", \
@@ -62,7 +63,8 @@
         X(HOLIDAYS_END, NOTICE, "0c0860f5f2864473b339d44c8b050293", \
           "a holiday calendar needs new dates", \
           "Holidays after the end of the file count as working days, so cases escalate on them.", \
-          "Add the coming year to the file, or remove the file from the configuration, and reload.") \
+          "Add the coming year to the file, or remove the file from the configuration, and reload. " \
+          "For a calendar in holidays/, upgrade closedloopd or run holidays/make.") \
         X(STORIES_FAIL, WARNING, "308a56e4ff924b9d9c5e2ba955117a2a", \
           "started with failing scenario tests", \
           "The active configuration fails a scenario test in stories.d. Until that test passes again, it does not " \
@@ -397,22 +399,15 @@
           "The response did not reach Kafka. Status 401 means a wrong secret, or a sender other than your platform.", \
           "Correct the secret, raise source.limits.bytes or fix Kafka, then resend any webhooks that the platform has " \
           "stopped retrying. The next accepted webhook clears this problem.") \
+        X(WEBHOOKS_WAIT, WARNING, "cf3ceef0643c40ba9dd741f41c74739b", \
+          "stored survey webhooks cannot be written to Kafka", \
+          "Kafka is reachable, but the source's topic is missing, not writable or rejects the record size.", \
+          "Create the topic, grant WRITE on it or raise its max.message.bytes. The webhooks stay in the database " \
+          "until it accepts them.") \
         X(WEBHOOK_STRAYS, NOTICE, "16a207bfbb634ba78615e154385270b6", \
           "some survey webhooks are being rejected", \
           "A second sender may have the wrong secret, or somebody else is calling the public address.", \
           "Check the delivery log of each survey on the platform, and correct the secret where deliveries fail.") \
-        X(ID_CONFLICT, WARNING, "1db8fce1a07e42099b399969b1766e9d", \
-          "different customers have the same response ID", \
-          "The later response was treated as a duplicate and opened no case. Several surveys may share the topic " \
-          "and number their responses separately.", \
-          "Make the ID unique: list the paths of the survey and the response in fields.id.at, and set " \
-          "fields.id.join. Reload, then run closedloopctl replay --source NAME --since TIME.") \
-        X(CUSTOMER_SHARED, WARNING, "16808741595e43d9ba4d0d0e4e22e20b", \
-          "many people share one customer ID", \
-          "Responses from different people joined one case, so one call ends the follow-up for all of them. The ID " \
-          "may be a placeholder or belong to a company.", \
-          "Contact each person and close the case. List a placeholder in fields.customer.placeholders, or map " \
-          "customer to the person's ID and account to the company.") \
         X(KAFKA_NO_GROUP, ERR, "aed8f7b7a3c4455dac1cac940529214b", \
           "could not join the consumer group", \
           "The group rejects this instance or has no coordinator. The instance consumes nothing until it has joined.", \
@@ -665,7 +660,7 @@
           "this is intended, run closedloopctl audit --dismiss.") \
         X(AUDIT_MENTION, NOTICE, "363791beebda417cbb14646b727bc644", \
           "some dissatisfied customers are not being called", \
-          "These customers are anonymous, or a rule, a route or source.ignore excludes them.", \
+          "Their responses are anonymous or too old, or a rule, a route or source.ignore excludes them.", \
           "If this is intended, no action is needed. Otherwise closedloopctl audit shows why they are excluded.") \
         X(RECORDS_SKIPPED, NOTICE, "890305eecc73476fb64f447111f5b6c5", \
           "many records are ignored or cannot be classified", \

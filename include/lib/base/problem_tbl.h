@@ -47,14 +47,13 @@
         X(DEAD_LETTERS_FULL,    "dead_letters_full",        PROBLEM, NONE,  ABSENT,    OTHER,    INSTANCE) \
         X(POISON,               "poison_record",            PROBLEM, NONE,  ABSENT,    OTHER,    SHARED) \
         X(WEBHOOK_REFUSED,      "survey_webhook_refused",   PROBLEM, NONE,  RECOVERED, OTHER,    INSTANCE) \
+        X(WEBHOOKS_WAIT,        "survey_webhooks_waiting",  PROBLEM, SHORT, ABSENT,    OTHER,    INSTANCE) \
         X(POLL_FAILED,          "poll_failing",             PROBLEM, SHORT, ABSENT,    OTHER,    SHARED) \
         X(MOSTLY_UNREADABLE,    "records_unreadable",       PROBLEM, NONE,  ABSENT,    OTHER,    INSTANCE) \
         X(NOTHING_JUDGED,       "responses_unclassified",   PROBLEM, NONE,  RECOVERED, OTHER,    INSTANCE) \
         X(FIELD_MISSING,        "field_missing",            PROBLEM, NONE,  RECOVERED, OTHER,    INSTANCE) \
         X(SCORE_UNREADABLE,     "score_unreadable",         PROBLEM, NONE,  RECOVERED, OTHER,    INSTANCE) \
-        X(ID_CONFLICT,          "response_id_conflict",     PROBLEM, NONE,  ABSENT,    OTHER,    INSTANCE) \
         X(PASSED_OVER,          "replay_needed",            PROBLEM, SHORT, ABSENT,    OTHER,    INSTANCE) \
-        X(CUSTOMER_SHARED,      "customer_id_shared",       PROBLEM, SHORT, ABSENT,    OTHER,    SHARED) \
         X(AUDIT_MISSING,        "audit_missing",            PROBLEM, NONE,  ABSENT,    OTHER,    SHARED) \
         X(FUNNEL_IMPLAUSIBLE,   "funnel_implausible",       PROBLEM, NONE,  ABSENT,    OTHER,    SHARED) \
         X(CASES_UNNOTIFIED,     "cases_unnotified",         PROBLEM, NONE,  ABSENT,    OTHER,    SHARED) \

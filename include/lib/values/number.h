@@ -3,11 +3,13 @@
 #pragma once
 
 #include "base/json.h"
+#include "values/currency.h"
 
 /* The two interpretations of a written number. They differ only if it has a single separator followed by three
  * digits: "1.200" is 1.2 as `decimal` and 1200 as `grouped`. */
 typedef struct Number {
         double decimal, grouped;
+        CurrencySet currencies; /* what the text names beside the digits */
 } Number;
 
 /* Parses forms such as "1,5", "250,000.00", "1 200", "1'200.50", "€ 1.200,-", "1200 EUR" and "(300)", in the digits

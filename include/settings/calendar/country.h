@@ -18,6 +18,11 @@ typedef struct Countries {
  * the name is unknown. */
 Text country_code(Countries *countries, Text name);
 
+Text country_name(Text code, Arena *arena); /* In English. */
+/* Returns the code of the country to which an IANA time zone belongs. The result is absent for names that several
+ * countries use, such as "UTC", "CET" or Windows's "W. Europe Standard Time". */
+Text country_of_zone(Countries *countries, Text zone_name);
+
 /* Returns a language's name in the reader's language: "Spanish" for "es" or "es-MX". An unknown tag is returned
  * unchanged. */
 Text language_name(Text tag, const Language *language, Arena *arena);

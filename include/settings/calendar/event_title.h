@@ -1,5 +1,5 @@
-/* event_title.h - splits a calendar event's title into words, and recognises leave, work and cancellations in six
- * languages.
+/* event_title.h - splits a calendar event's title, or a leave table's kind or status, into words, and recognises leave,
+ * work and cancellations in six languages.
  * Pure.    Results are in the arena. */
 #pragma once
 
@@ -25,7 +25,21 @@ bool title_has_word(const TitleWords *title, Text key);
 
 bool title_says_cancelled(const TitleWords *title); /* For example "Canceled: ..." or "... (rejected)". */
 bool title_says_leave(const TitleWords *title);
-bool title_says_at_work(const TitleWords *title); /* The event is no absence, for example home office or a birthday. */
+/* Returns true if the person works as usual, but elsewhere, for example at home. Every other kind is an absence, also
+ * a business trip, training or an unknown kind: a needless alert to a substitute does less harm than an unread one. */
+bool title_says_at_work(const TitleWords *title);
+/* For calendars only. In a leave table, "Birthday" is a day off. */
+bool title_says_celebration(const TitleWords *title);
+
+typedef enum LeaveStatus {
+        LEAVE_APPROVED,
+        LEAVE_CANCELLED, /* or rejected */
+        LEAVE_UNKNOWN,   /* or still undecided */
+        LEAVE_STATUS_MAX,
+} LeaveStatus;
+
+/* Reads a text that is nothing but a status, such as "Cancelled by employee" or "Manager approved". */
+LeaveStatus leave_status_read(const TitleWords *status);
 
 /* Removes the words that name a substitute: "(cover: Ben)" with everything after it, or the "Ben" of "Ben covers for
  * Ana". */

@@ -28,6 +28,9 @@ int zone_load(ZoneCache *cache, Text name, const Zone **ret) MUST_CHECK;
  * ICU), "(UTC+01:00) Amsterdam, Berlin, Bern". */
 int zone_find(ZoneCache *cache, Text name, const Zone **ret) MUST_CHECK;
 
+/* Returns the zone for which an old name stands, such as "Asia/Kolkata" for "Asia/Calcutta", or an absent text. */
+Text zone_link_target(const ZoneCache *cache, Text name);
+
 /* The existing zone whose name is nearest, for "did you mean": "Europe/Berln", "berlin", "Germany/Berlin" -> "Europe/Berlin".
  * TEXT_NONE if nothing is near. */
 Text zone_nearest(const ZoneCache *cache, Text name);

@@ -367,6 +367,7 @@ typedef struct Config {
         Span quarantine; /* 0: none */
         bool has_pager;   /* among the channels */
         bool links_cases; /* of one customer, of one account */
+        bool links_colleagues; /* at least those of different people with one customer ID */
         const Source *acts; /* kafka.acts: a topic that is read like a source's, and tells what people did; NULL: none */
         RuleSet rules;
         const Policy *policies;

@@ -17,6 +17,7 @@ typedef struct KnownPerson {
         int64_t dropped_day;  /* The day on which their row disappeared from the file; 0 if it has not. */
         const JsonValue *row; /* cells by column name */
         bool is_inactive;     /* See RosterRow. */
+        TextList former_names, former_addresses;
 
         /* These members are working state during one load. */
         bool has_row_today;

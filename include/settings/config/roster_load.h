@@ -23,6 +23,7 @@ enum {
         PERSON_COUNTRY,
         PERSON_HOLIDAYS,
         PERSON_CHAT_NAME,
+        PERSON_FORMER_ID,
         PERSON_STATUS,
         PERSON_COLUMNS,
 };

@@ -5,6 +5,6 @@
 #include "base/arena.h"
 
 /* Reads `name`, such as "holidays/us.ics", from PREFIX/share/closedloop, where PREFIX is that of the running program, or else
- * from /usr/share/closedloop. With `searches_sources`, a program that is not installed also finds conf/ beside its build
- * folder. Returns what file_read() returns. */
-int shipped_file_read(Arena *arena, Text name, size_t bytes_max, bool searches_sources, Text *ret) MUST_CHECK;
+ * from /usr/share/closedloop. A program that is not installed also finds conf/ beside its build folder.
+ * Returns what file_read() returns. */
+int shipped_file_read(Arena *arena, Text name, size_t bytes_max, Text *ret) MUST_CHECK;

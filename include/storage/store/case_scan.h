@@ -132,8 +132,8 @@ int store_cases_with_outcomes_to_check(Store *store, WallTime since, Arena *aren
 /* The next two functions serve daily summaries, and leave out drills, shadow and control cases.
  * Visits the cases with pending follow-ups. */
 int store_scan_live_cases_with_follow_ups(Store *store, ScanVisitor visit_case, void *userdata) MUST_CHECK;
-/* Lists the owner's cases that are past their response or resolution deadline. */
-int store_overdue_of_owner(Store *store, Text owner, WallTime now, Arena *arena, Case **ret_rows) MUST_CHECK;
+/* Visits the owner's cases that are past their response or resolution deadline. */
+int store_scan_overdue_of_owner(Store *store, Text owner, WallTime now, ScanVisitor visit_case, void *userdata) MUST_CHECK;
 
 typedef struct MissedDeadline {
         WallTime window_ends_at;

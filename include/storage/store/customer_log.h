@@ -34,8 +34,8 @@ int store_customer_log_remove(Store *store, Text address, CustomerLogKind kind) 
 int store_customer_log_of_address(Store *store, Text address, Arena *arena, CustomerLogRow **ret_rows) MUST_CHECK;
 int store_customer_log_of_case(Store *store, int64_t case_number, Arena *arena, CustomerLogRow **ret_rows) MUST_CHECK;
 int store_customer_messages_count(Store *store, WallTime since, int64_t *ret) MUST_CHECK;
-/* Returns 1 if a message to any customer that was sent after `since` was accepted, else 0. */
-int store_customer_message_succeeded(Store *store, WallTime since) MUST_CHECK;
+/* Returns 1 if a message to any customer that was sent after `since` was accepted by `until`, else 0. */
+int store_customer_message_succeeded(Store *store, WallTime since, WallTime until) MUST_CHECK;
 /* Deletes the case's messages. Blocked addresses stay, without the link to the case. */
 int store_customer_log_erase(Store *store, int64_t case_number) MUST_CHECK;
 int store_customer_log_erase_texts(Store *store, int64_t case_number, WallTime before) MUST_CHECK;

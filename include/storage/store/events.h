@@ -32,6 +32,8 @@ int store_event_of_key(Store *store, Text key, int64_t case_number, Arena *arena
 int store_events(Store *store, int64_t case_number, Page page, Arena *arena, EventRow **ret_rows) MUST_CHECK;
 /* Lists only the events that are actions by people, newest first. */
 int store_acts(Store *store, int64_t case_number, Page page, Arena *arena, EventRow **ret_rows) MUST_CHECK;
+/* Returns 1 if the case has an event of this kind, else 0. It can be prefetched. */
+int store_case_has_event(Store *store, int64_t case_number, EventKind kind) MUST_CHECK;
 /* Lists the events that may hold or undo a correction of contact details, for all corrected cases: by case, newest
  * first. */
 int store_contact_details_corrections(Store *store, Arena *arena, EventRow **ret_rows) MUST_CHECK;

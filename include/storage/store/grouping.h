@@ -4,6 +4,7 @@
 
 #include "case/delivery.h"
 #include "case/quiet.h"
+#include "store/case_scan.h"
 #include "store/connection.h"
 
 typedef struct GateRow {
@@ -30,6 +31,8 @@ int store_list_counts(Store *store, int64_t list, ListCounts *ret) MUST_CHECK;
 int store_list_cases(Store *store, int64_t list, Arena *arena, int64_t **ret_rows) MUST_CHECK;
 /* Lists the entries of a list by rank, without dropped ones. */
 int store_entries(Store *store, int64_t list, bool only_pending, Page page, Arena *arena, Delivery **ret_rows) MUST_CHECK;
+/* Visits the list's pending entries, ordered by case. Each Delivery has only its case, rung and kind of message. */
+int store_scan_entries(Store *store, int64_t list, ScanVisitor visit_delivery, void *userdata) MUST_CHECK;
 /* Lists the case's pending entries on any list. The result may omit the delivery `beside`, unless that is 0. */
 int store_entries_of_case(Store *store, int64_t case_number, int64_t beside, Arena *arena, Delivery **ret_rows) MUST_CHECK;
 

@@ -28,6 +28,12 @@ static inline bool offset_was_counted(const OffsetRow *row, int64_t offset)
         return offset >= row->counted_from && offset < row->counted_until;
 }
 
+/* Returns whether reading began after this offset, and has never covered it. */
+static inline bool offset_was_skipped(const OffsetRow *row, int64_t offset)
+{
+        return offset < row->run_from && !offset_was_counted(row, offset);
+}
+
 /* Advances the stored offset from `from` to row->next_offset, and stores the anchor. Returns -ESTALE if the stored
  * offset or generation differs. Every intake transaction begins with this. */
 int store_offset_move(Store *store, const OffsetRow *row, int64_t from) MUST_CHECK;

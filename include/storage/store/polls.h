@@ -1,4 +1,5 @@
-/* polls.h - how far each polled source has been fetched, and which items Kafka already has. Nothing here names a customer.
+/* polls.h - what is on its way from survey platforms to Kafka: how far each polled source has been fetched, which items
+ * Kafka already has, and the webhooks that wait for it. Only the last may name a customer.
  * Errors and conventions: store/connection.h. */
 #pragma once
 
@@ -34,3 +35,29 @@ int store_poll_recheck_budget_save(Store *store, Text topic, int64_t requests) M
 int store_poll_item_load(Store *store, int64_t item, Arena *arena, PollItemRow *ret) MUST_CHECK; /* -ENOENT */
 int store_poll_item_save(Store *store, const PollItemRow *row) MUST_CHECK;
 int store_poll_items_expire(Store *store, WallTime seen_before, size_t limit) MUST_CHECK;
+
+/* ---- survey webhooks that have been accepted, and wait to be written to Kafka ---- */
+
+typedef struct StoredWebhook {
+        int64_t row; /* ascends in the order of arrival; a deleted row's number may be used again */
+        Text topic;
+        WallTime received_at;
+        Text key, value; /* of the Kafka record */
+        int64_t bytes;   /* of the value; set by the store */
+} StoredWebhook;
+
+/* What waits for one topic. */
+typedef struct WebhookBacklog {
+        Text topic;
+        int64_t count, bytes;
+        WallTime since;
+} WebhookBacklog;
+
+int store_webhook_add(Store *store, StoredWebhook *row) MUST_CHECK;
+/* Deletes the row, if it is still there. */
+int store_webhook_remove(Store *store, const StoredWebhook *row) MUST_CHECK;
+/* These two list rows in their order. If the rows are large, they return fewer than `limit`, but at least one. */
+int store_webhooks_of_topic(Store *store, Text topic, size_t limit, Arena *arena, StoredWebhook **ret_rows) MUST_CHECK;
+int store_webhooks_after(Store *store, int64_t row, size_t limit, Arena *arena, StoredWebhook **ret_rows) MUST_CHECK;
+/* Lists the topics for which webhooks wait, by name. */
+int store_webhook_backlogs(Store *store, Arena *arena, WebhookBacklog **ret_rows) MUST_CHECK;

@@ -17,9 +17,10 @@ typedef enum Confirmation {
 
 /* Records that the case's customer is being asked now. An earlier reply no longer counts. */
 int store_contact_sample(Store *store, int64_t number, WallTime now) MUST_CHECK;
-/* Records the reply on the case about which the customer was last asked before said_at, unless that case already has
- * one. */
-int store_contact_confirm(Store *store, Text customer, WallTime said_at, bool was_reached) MUST_CHECK;
+/* Lists the cases about which the customer was asked up to that time, the last one first. */
+int store_cases_sampled(Store *store, Text customer, WallTime until, Arena *arena, Case **ret_rows) MUST_CHECK;
+/* Records the customer's reply, unless the case already has one. */
+int store_contact_confirm(Store *store, int64_t number, bool was_reached) MUST_CHECK;
 /* Returns the customer's reply about the contact, a Confirmation. */
 int store_confirmation(Store *store, int64_t number) MUST_CHECK;
 
@@ -102,10 +103,9 @@ typedef struct SecondScore {
         Real score;
         WallTime at;
 } SecondScore;
-/* Stores a later score on those of the customer's newest 16 cases in this source that began after `since`. A case
- * keeps the earliest score after its contact or, without a contact, after its deadline. The score is in the case's
- * row, but not in the struct Case. */
-int store_second_score(Store *store, Text source, Text customer, WallTime since, const SecondScore *second) MUST_CHECK;
+/* Stores a later score on the case, if that began after `since`. A case keeps the earliest score after its contact or,
+ * without a contact, after its deadline. The score is in the case's row, but not in the struct Case. */
+int store_second_score(Store *store, int64_t case_number, WallTime since, const SecondScore *second) MUST_CHECK;
 int store_second_score_of(Store *store, int64_t case_number, SecondScore *ret) MUST_CHECK;
 
 /* The fact's texts are valid until the visitor returns. A negative result stops the scan and is returned. */

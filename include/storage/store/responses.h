@@ -21,6 +21,7 @@ typedef struct ResponseRow {
         WallTime settles_at; /* when the wait for further pages ends; unset: it is in a case */
         WallTime changed_at; /* the last `submitted` that a later record gave */
         int32_t changes;
+        Text versions;     /* The hashes of its versions, once it has been edited: see cases/edit.h. */
         bool is_withdrawn; /* Its latest version no longer asks for a call. */
 } ResponseRow;
 
@@ -69,9 +70,6 @@ int store_anonymous(Store *store, size_t limit, Arena *arena, AnonymousRow **ret
 
 /* Prefetches what store_response_add() will look up; see store_ask_ahead(). */
 void store_response_prefetch(Store *store, Text source, Text id, const Place *place);
-
-/* Lists the numbers of the unclosed cases with at least responses_min responses, those with the most first. */
-int store_unclosed_cases_by_responses(Store *store, int responses_min, size_t limit, Arena *arena, int64_t **ret_rows) MUST_CHECK;
 
 typedef struct CurrentResponse {
         int64_t case_number;

@@ -12,7 +12,7 @@ typedef struct ReviewRow {
 
 /* The key: source and response ID. */
 int store_review_add(Store *store, const ReviewRow *row) MUST_CHECK;
-int store_review_update(Store *store, int64_t number, Text fields) MUST_CHECK;
+int store_review_update(Store *store, const ReviewRow *row) MUST_CHECK;
 int store_review_remove(Store *store, Text source, Text id) MUST_CHECK;
 
 /* These three set response.case_number if the response is in a case by now. The first two return -ENOENT if there is

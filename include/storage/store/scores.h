@@ -32,10 +32,11 @@ int store_score_cell_move(Store *store, const ScoreCell *cell, Text territory) M
 /* The hashed IDs that one transaction has counted: see classify/recent_ids.h. */
 typedef struct CountedIds {
         int64_t position; /* how many entries had ever been stored, including these */
-        Text entries;     /* eight bytes each, little-endian */
+        Text entries;
+        int64_t entry_bytes; /* the size of each */
 } CountedIds;
 
 /* Appends the entries as one row, and deletes the rows that have none of the newest `kept` entries. */
-int store_counted_ids_add(Store *store, Text entries, int64_t kept) MUST_CHECK;
+int store_counted_ids_add(Store *store, Text entries, size_t entry_bytes, int64_t kept) MUST_CHECK;
 /* Lists the rows after that position, oldest first, and returns their count. It also works outside a transaction. */
 int store_counted_ids(Store *store, int64_t after, Arena *arena, CountedIds **ret_rows) MUST_CHECK;

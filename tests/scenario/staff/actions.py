@@ -10,10 +10,13 @@ RESPONSE = "answer r-{text} customer=c{customer} email=address{customer}@example
 RELOAD = "reload {config} as it is meant"
 STATEMENTS = {
     "complaint": RESPONSE + " nps=2",
+    "threat": RESPONSE + " nps=0",
     "review": RESPONSE,
     "attempt": "{who} attempts {case} by phone: voicemail",
     "contact": "{who} contacts {case} by phone: spoke",
     "assign": "{who} assigns {case} to {to}",
+    "bulk": "{who} moves to {to} {case}@0",
+    "plan": '{who} plans {case} due="{until:%F %R}"',
     "note": "{who} notes {case} note={text}",
     "escalate": "{who} escalates {case} note={text}",
     "refer": '{who} refers {case} to {to} note={text} due="{until:%F %R}"',
@@ -40,13 +43,14 @@ STATEMENTS = {
     "resign": RELOAD + "\n# {who} leaves at midnight",
     "remove": RELOAD + "\n# {who} is removed",
     "restart": "restart",
+    "look": "",
 }
 # The event that records an action, where its name is not the verb.
-EVENTS = {"complaint": "flagged", "keep": "kept", "write": "note", "reply": "message"}
+EVENTS = {"complaint": "flagged", "threat": "flagged", "bulk": "assign", "keep": "kept", "write": "note", "reply": "message"}
 CHANNEL_FAULTS, STAFF_CHANGES = ("outage", "rejection", "gone"), ("move", "resign", "remove")
 # Each text is unique, and its prefix says what it is. The default is "note".
 TEXT_PREFIXES = {"complaint": "comment", "review": "review", "write": "message", "reject": "no", "refer": "task", "commit": "task",
-                 "escalate": "request"}
+                 "escalate": "request", "threat": "comment"}
 
 
 @dataclass(frozen=True)

@@ -13,16 +13,21 @@ from .hours import after_working_days, after_working_time
 # The policy that `init` writes. LEAST_NOTICE is working time.
 WINDOW, WORKING_WINDOW, LEAST_NOTICE, PAUSE_WORKING_DAYS = DAY, 8 * HOUR, 4 * HOUR, 1
 RESOLUTION_WORKING_DAYS, RESOLUTION_AT_MOST = 5, 30 * DAY
+EARLY_CALL = HOUR  # a contact this long before an appointment or a planned call counts as that call
 RESTORED_BY_UNDO = ("owner", "state", "call_by", "appointment", "appointment_with", "last_appointment", "appointments", "attempts",
-                    "longest_wait", "is_appointment_cancelled", "resolution", "work", "unmet_call", "is_written_to", "given_away_by")
+                    "longest_wait", "is_appointment_cancelled", "resolution", "work", "unmet_call", "is_written_to", "given_away_by",
+                    "plan", "is_appointment_replaced", "requests", "last_owners")
 
 
 @dataclass
 class Work:
-    kind: str  # call, resolution, answer or task
+    kind: str  # a row of open_work.TABLE
     due: datetime  # when it becomes overdue; for a call, an appointment makes that differ from the deadline
     assignee: str = ""  # empty: the case's owner
     referred_to: str = ""
+    text: str = ""  # of a task or a request for help
+    asker: str = ""  # who has asked for help
+    sent_to: set = field(default_factory=set)  # who has got that request, and so may answer it
     answerer: str = ""  # who was last asked to answer the customer
     substitutes: set = field(default_factory=set)  # who acted for the owner when the customer wrote
     informed: set = field(default_factory=set)  # the managers who have heard that it is overdue, in person or through a substitute
@@ -52,9 +57,16 @@ class Case:
     longest_wait: datetime = START  # that these appointments have given; a cancellation gives no longer one
     attempts: int = 0  # since the case was last opened; a message to the customer is one
     is_appointment_cancelled: bool = False  # the last one
+    is_appointment_replaced: bool = False  # its time has passed, and a call has been planned since
     resolution: Resolution | None = None
     missed_resolutions: set = field(default_factory=set)  # the deadlines that have passed
-    work: dict = field(default_factory=dict)  # by kind; a task by the sequence of its event
+    work: dict = field(default_factory=dict)  # what has a deadline, by kind; a task by the sequence of its event
+    plan: Work | None = None  # the planned call
+    requests: dict = field(default_factory=dict)  # for help, by the sequence of their events
+    is_severe: bool = False
+    has_declined_task: bool = False  # so a closed case's outcome may be questioned
+    last_owners: tuple = ()  # the present one and the one before
+    forwarded_to: set = field(default_factory=set)  # who has got a request that its recipient could not get
     unmet_call: Work | None = None  # a no or `reopen` resumes it, if the case was closed without a contact
     is_written_to: bool = False  # since it was opened, so the customer's next message is a contact
     given_away_by: frozenset = frozenset()  # owners who have reassigned it themselves
@@ -63,6 +75,12 @@ class Case:
     helpers: set = field(default_factory=set)  # who has got a colleague's request for help
     escalated_at: dict = field(default_factory=dict)  # when each reader last got a single escalation of the call
     previous: "Case | None" = None  # before the last action
+
+    def items(self):
+        """All open work."""
+        appointment = self.appointment and not self.is_appointment_replaced and Work("appointment", self.appointment, self.appointment_with)
+        calls = {call.kind: call for call in (self.plan, appointment) if call}
+        return self.work | self.requests | calls
 
     def work_of(self, kind):
         return [work for work in self.work.values() if work.kind == kind]
@@ -84,13 +102,19 @@ class Case:
 
     def hand_over(self, owner, is_return=False):
         """The owner's commitments and appointment move too. If the case returns from a substitute, tasks referred to them stay."""
+        if self.plan and self.plan.assignee == self.owner != owner:
+            self.plan = None
         if self.appointment_with == self.owner:
             self.appointment_with = owner
         for sequence, task in self.tasks().items():
             if task.assignee == self.owner and not (is_return and task.referred_to == self.owner):
                 self.work[sequence] = replace(task, assignee=owner)
                 self.task_parties.add(owner)
-        self.owner = owner
+        self.change_owner(owner)
+
+    def change_owner(self, owner):
+        if owner != self.owner:
+            self.owner, self.last_owners = owner, (owner, self.owner)
 
     def pass_time(self, now):
         if self.resolution and self.resolution.deadline <= now:
@@ -104,7 +128,7 @@ class Case:
         if action.verb == "undo":
             self.undo(event["owner"] or self.owner)
         else:
-            self.previous = replace(self, work=copy(self.work), previous=None)
+            self.previous = replace(self, work=copy(self.work), requests=copy(self.requests), previous=None)
             self.record(action, event, calendar)
         if self.state == "contacted":
             self.move_resolution_deadline(action.at, calendar)
@@ -113,19 +137,26 @@ class Case:
 
     def record(self, action, event, calendar):
         match action.verb:
-            case "complaint" | "reject" | "reopen":
+            case "complaint" | "threat" | "reject" | "reopen":
+                self.is_severe |= action.verb == "threat"
                 self.open(action, calendar)
-            case "assign" if action.who == self.owner:
+            case "assign" | "bulk" if action.who == self.owner:
                 self.given_away_by |= {action.who}
             case "escalate":
                 self.askers.add(action.who)
+                self.requests = {key: request for key, request in self.requests.items() if request.assignee != action.to}
+                self.requests[event["sequence"]] = Work("help", action.at, action.to, text=action.text, asker=action.who)
+            case "plan":
+                self.is_appointment_replaced = self.appointment is not None and self.appointment <= action.at
+                self.plan = Work("plan", action.until, action.who)
             case "attempt":
                 self.attempts += 1
-                self.end_past_appointment(action.at)
+                self.end_past_calls(action.at)
             case "contact":
                 self.reach(action.at, calendar)
             case "close":
                 self.state, self.is_written_to, self.appointment, self.resolution = "closed", False, None, None
+                self.plan, self.requests = None, {}
                 self.finish("call")
             case "write":
                 if self.is_written_to:
@@ -134,10 +165,12 @@ class Case:
             case "reply" | "dismiss":
                 if action.verb == "reply" and self.state == "open":
                     self.attempts, self.is_written_to = self.attempts + 1, True
+                    self.end_past_calls(action.at)
                 self.finish("answer")
             case "appointment":
                 self.appointment = self.last_appointment = action.until
                 self.appointment_with, self.is_appointment_cancelled = action.who, False
+                self.plan, self.is_appointment_replaced = None, False
                 self.finish("answer")
                 if self.state == "open":
                     self.wait_for_appointment(calendar)
@@ -146,14 +179,15 @@ class Case:
                 if self.state == "open":
                     self.postpone_call(min(self.longest_wait, after_working_days(calendar, action.at, PAUSE_WORKING_DAYS)))
             case "commit":
-                self.work[event["sequence"]] = Work("task", action.until, action.who)
+                self.work[event["sequence"]] = Work("task", action.until, action.who, text=action.text)
                 self.task_parties.add(action.who)
             case "refer":
-                self.work[event["sequence"]] = Work("task", action.until, action.to, referred_to=action.to)
+                self.work[event["sequence"]] = Work("task", action.until, action.to, referred_to=action.to, text=action.text)
                 self.task_parties |= {action.who, action.to}
             case "keep":
                 self.keep(self.work.pop(event["refers_to"]))
             case "decline":
+                self.has_declined_task = True
                 self.finish(event["refers_to"])
 
     def window_end(self, start, calendar):
@@ -167,7 +201,7 @@ class Case:
         """Only a new complaint, or a reopening after a contact, gets a new response deadline."""
         if self.state == "open":
             return
-        if action.verb == "complaint" or not self.unmet_call:
+        if action.verb in ("complaint", "threat") or not self.unmet_call:
             self.call_by = self.window_end(action.at, calendar)
             self.unmet_call = Work("call", self.call_by)
         if action.verb != "reopen":
@@ -175,7 +209,8 @@ class Case:
         self.unmet_call.mornings.clear()
         self.longest_wait = START
         self.state, self.work["call"], self.appointments, self.attempts = "open", self.unmet_call, 0, 0
-        self.end_past_appointment(action.at)
+        self.plan = None
+        self.end_past_calls(action.at)
 
     def wait_for_appointment(self, calendar):
         until = after_working_days(calendar, self.appointment, PAUSE_WORKING_DAYS)
@@ -187,17 +222,20 @@ class Case:
         if due != self.work["call"].due:
             self.work["call"] = Work("call", due)
 
-    def end_past_appointment(self, now):
+    def end_past_calls(self, now):
         if self.appointment and self.appointment <= now:
             self.appointment = None
+        if self.plan and self.plan.due <= now:
+            self.plan = None
 
     def reach(self, now, calendar):
         if self.state == "open":
             self.state, self.unmet_call = "contacted", None
+            self.plan = None
             deadline = after_working_days(calendar, now, RESOLUTION_WORKING_DAYS)
             self.resolution = self.resolution or Resolution(now, deadline, deadline)
         self.is_written_to = False
-        self.end_past_appointment(now)
+        self.end_past_calls(now + EARLY_CALL)
         self.finish("call", "answer")
 
     def undo(self, owner):

@@ -10,6 +10,7 @@ MINUTE, HOUR, DAY = timedelta(minutes=1), timedelta(hours=1), timedelta(days=1)
 NEVER = START + 1000 * DAY
 REPS, MANAGERS, DIRECTOR, CATCH_ALL = ("ana", "ben", "eva", "rui"), ("joe", "lea"), "ines", "cat"
 GROUP, MEMBERS, ROOM = "desk", ("eva", "rui"), "team"
+SPECIALIST = "ben"  # gets the severe cases
 WEEKDAYS = {"Mo-Fr": range(5), "Mo-We": range(3), "Mo-Tu": range(2), "We-Fr": range(2, 5), "": range(5)}
 # Neither zone changes its clocks during a history.
 ZONES = {"UTC": UTC, "America/New_York": timezone(-5 * HOUR)}
@@ -55,6 +56,7 @@ class Company:
     assign: str = ""  # the group's column
     covers_days_off: bool = False
     has_working_window: bool = False  # 8 working hours instead of 24 hours
+    has_reassigning_step: bool = False  # gives an open case to the owner's manager
 
     def changed(self, who, **columns):
         return replace(self, people=self.people | {who: replace(self.people[who], **columns)}) if who in self.people else self
@@ -78,6 +80,9 @@ class Company:
             main = main.replace("\nhours =", "\n# hours =")
         if self.has_working_window:
             main = main.replace('window = "24 hours"', 'window = "8 working hours"')
+        if self.has_reassigning_step:
+            step = '{ after = "6 working hours"; tell = [ "manager" ]; message = "help-needed"; reassign = true; },'
+            main = main.replace('{ after = "window";', step + '\n    { after = "window";')
         files_write(folder, {
             "closedloopd.conf": main + "cover_days_off = false;\n" * (not self.covers_days_off),
             "people.csv": self.people_csv(),
@@ -100,7 +105,7 @@ def files_write(folder, files):
 
 
 def base_write(folder, ctl):
-    """Writes init's configuration, and adds customer messages, a team channel and a mail channel for each person."""
+    """Writes init's configuration, and adds a route by severity, customer messages, a team channel and a mail channel for each person."""
     responses = ({"id": f"r{i}", "customer": f"c{i}", "email": f"c{i}@example.org", "territory": "ana", "nps": i % 11,
                   "comment": "The part came late"} for i in range(22))
     files_write(folder.parent, {"sample.json": "\n".join(map(json.dumps, responses))})
@@ -109,6 +114,8 @@ def base_write(folder, ctl):
                     "--rep", f"{CATCH_ALL}@example.com", "--manager", f"{MANAGERS[0]}@example.com"], check=True, capture_output=True)
     main = (folder / "closedloopd.conf").read_text(encoding="utf-8")
     main = main.replace('# { when = "exists territory"', '{ when = "exists territory"')
+    main = main.replace("\nrules = (", '\nrules = (\n  { name = "threat"; when = "nps = 0"; severity = "high"; policy = "default"; },')
+    main = main.replace("\nroutes = (", f'\nroutes = (\n  {{ when = "severity = \'high\'"; owner = "{SPECIALIST}"; }},')
     channels = [f'{{ name = "mail-{who}"; type = "email"; smtp = "smtp://{who}.example.com"; from = "loop@example.com"; }}'
                 for who in (*plain_people(), "customers")]
     channels.append(f'{{ name = "{ROOM}"; type = "slack"; url = "https://hooks.example.com/team"; team = true; }}')

@@ -1,10 +1,13 @@
 """L5 and L6: a manager hears of overdue work in time."""
 
-from .company import MINUTE
+from .cases import LEAST_NOTICE
+from .company import DAY, MINUTE
+from .hours import after_working_time, next_at_work
 from .messages import ESCALATIONS, OVERDUE_SECTIONS, case_number, summary_lines
+from .open_work import actors
 
-# By the start of which working day a manager must have heard. L5 allows for the least_notice of a rep who works two days a week.
-MORNINGS = {"call": ("L6", 2), "answer": ("L5", 6), "resolution": ("L5", 6), "task": ("L5", 6)}
+MORNINGS = 2  # by the start of which working day a manager must have heard
+MORNINGS_TO_REPEAT = 6  # likewise for a new manager, if the former has heard; a summary repeats a resolution weekly
 
 
 def note_escalation(model, message):
@@ -34,9 +37,20 @@ def check_managers_have_heard(model, zone):
             if not reader or model.is_silenced(case) or work.informed & {reader, roles.last_rows[who].manager}:
                 continue
             person = roles.last_rows[reader]
-            if person.zone == zone and person.works_today(model.now) and roles.working_channels(reader):
-                work.mornings[reader] += 1
-                promise, limit = MORNINGS[work.kind]
-                if work.mornings[reader] == limit:
-                    model.fault(f"{promise}: {'the new' if work.informed else 'the'} manager has not heard of an overdue {work.kind}",
-                                f"{reader} has not heard of #{case.number}, which {who} has, and which was due {work.due:%a %F %R}")
+            if person.zone != zone or not person.works_today(model.now) or not roles.working_channels(reader):
+                continue
+            work.mornings[reader] += 1
+            limit = MORNINGS_TO_REPEAT if work.informed and work.kind != "call" else MORNINGS
+            if work.mornings[reader] >= limit and (work.kind == "call" or is_in_this_summary(model, case, work, who)):
+                promise = "L6" if work.kind == "call" else "L5"
+                model.fault(f"{promise}: {'the new' if work.informed else 'the'} manager has not heard of an overdue {work.kind}",
+                            f"{reader} has not heard of #{case.number}, which {who} has, and which was due {work.due:%a %F %R}")
+
+
+def is_in_this_summary(model, case, work, who):
+    """Work other than a call is reported in a summary. That waits for the least_notice of whoever acts, and then for the
+    morning of the assignee's manager, even if somebody else gets it. Either may be a part-timer."""
+    rows = model.roles.last_rows
+    manager = rows[model.roles.manager(who)]
+    notice_ends = max(after_working_time(rows[other], work.due, LEAST_NOTICE) for other in {who, *actors(model, case, work)})
+    return next_at_work(manager, manager.midnight(notice_ends) + DAY) <= model.now

@@ -5,11 +5,29 @@ from dataclasses import dataclass, fields, replace
 from datetime import datetime
 
 from .actions import CHANNEL_FAULTS, OWNER, STAFF_CHANGES, STATEMENTS, TEXT_PREFIXES, Action
-from .company import CATCH_ALL, DAY, DIRECTOR, GROUP, HOUR, MANAGERS, MINUTE, NEVER, REPS, ROOM, START, ZONES, Company, Person, plain_people
+from .company import (
+    CATCH_ALL,
+    DAY,
+    DIRECTOR,
+    GROUP,
+    HOUR,
+    MANAGERS,
+    MINUTE,
+    NEVER,
+    REPS,
+    ROOM,
+    SPECIALIST,
+    START,
+    ZONES,
+    Company,
+    Person,
+    plain_people,
+)
 
-CUSTOMERS, ACTIVE_DAYS, DAYS = 8, 14, 24
-PLAIN_CUSTOMERS = 6  # the others have appointments and commitments
+CUSTOMERS, ACTIVE_DAYS, DAYS = 10, 14, 24
+PLAIN_CUSTOMERS, PROMISED_CUSTOMERS = 6, 8  # the next have appointments and commitments, and the last planned calls and requests for help
 UNDO_LIMIT = 10 * MINUTE
+LOOK_AT = 16 * HOUR  # each weekday, while both zones are at work, the trace shows the queues
 
 
 @dataclass(frozen=True)
@@ -25,11 +43,13 @@ class History:
         plain_rows = Company().people_csv().splitlines()
         lines = [f"# people.csv: {row}" for row in company.people_csv().splitlines() if row not in plain_rows]
         lines += ["# window = 8 working hours"] * company.has_working_window
+        lines += ["# after 6 working hours, a step reassigns to the manager"] * company.has_reassigning_step
         lines += [f"# cover_days_off = {company.covers_days_off}; {GROUP} assigns by {company.assign or 'claim'}",
                   f"config {config}", f"at {START:%a %F %R} UTC", "anything may happen"]
         repairs = (Action(a.until, "repair", to=a.to) for a in self.actions if a.verb in CHANNEL_FAULTS)
         undos = (Action(a.undone_at, "undo", a.customer, a.who) for a in self.actions)
-        for action in sorted((a for a in (*self.actions, *repairs, *undos) if a.at < self.end), key=lambda a: a.at):
+        looks = (Action(START + day * DAY + LOOK_AT, "look") for day in range(DAYS) if day % 7 < 5)
+        for action in sorted((a for a in (*self.actions, *repairs, *undos, *looks) if a.at < self.end), key=lambda a: a.at):
             if action.verb == "complaint":
                 numbers.setdefault(action.customer, len(numbers) + 1)
             if action.verb in STAFF_CHANGES:
@@ -37,7 +57,8 @@ class History:
                 company.write(path.parent / "config" / config)
             if action.customer in numbers or "{case}" not in STATEMENTS[action.verb]:
                 lines.append(f"at {action.at:%a %F %R}")
-                by_line[len(lines) + 1] = action if "{who}" in STATEMENTS[action.verb] else replace(action, who="")
+                if STATEMENTS[action.verb]:
+                    by_line[len(lines) + 1] = action if "{who}" in STATEMENTS[action.verb] else replace(action, who="")
                 lines += STATEMENTS[action.verb].format(case=numbers.get(action.customer), config=config, **vars(action)).splitlines()
         path.write_text("\n".join([*lines, f"at {self.end:%a %F %R}", ""]), encoding="utf-8")
         return by_line
@@ -66,6 +87,7 @@ class History:
         attempt(company=replace(best.company, assign=""))
         attempt(company=replace(best.company, covers_days_off=False))
         attempt(company=replace(best.company, has_working_window=False))
+        attempt(company=replace(best.company, has_reassigning_step=False))
         return best if best.company == self.company else best.shrunk(still_fails)
 
 
@@ -82,12 +104,15 @@ class Inventor:
         self.add(self.some_time(), "restart")
         self.late_reassignment()
         self.silence()
-        for customer in range(PLAIN_CUSTOMERS + 1, CUSTOMERS + 1):
+        for customer in range(PLAIN_CUSTOMERS + 1, PROMISED_CUSTOMERS + 1):
             self.customer_with_promises(customer)
         self.illnesses()
         self.undos()
         company = self.with_zones_and_holidays(company)
         company = replace(company, has_working_window=self.dice.random() < 0.2)
+        for customer in range(PROMISED_CUSTOMERS + 1, CUSTOMERS + 1):
+            self.customer_with_plans(customer, company)
+        company = replace(company, has_reassigning_step=self.dice.random() < 0.1)
         return History(company, tuple(sorted(self.actions, key=lambda action: action.at)))
 
     def company(self):
@@ -184,6 +209,29 @@ class Inventor:
             state = {"contact": "contacted", "close": "closed", "complaint": "open", "reject": "open", "reopen": "open"}.get(verb, state)
             endings = {"appointment": ["cancel"], "commit": ["keep", "keep", "decline"], "refer": ["keep", "keep", "decline"],
                        "assign": endings, "contact": endings}.get(verb, [])
+
+    def customer_with_plans(self, customer, company):
+        """Work that is open while its holder falls ill or the case moves. The state and the owner are guesses."""
+        choice, at, state = self.dice.choice, self.some_time(7), "open"
+        owner = territory = choice(REPS)
+        usual = {"open": ["contact"] * 4 + ["plan", "plan", "appointment", "attempt", "escalate", "threat", "threat", "assign", "bulk"],
+                 "contacted": ["plan"] * 3 + ["appointment", "escalate", "escalate", "note", "refer", "decline", "write", "assign", "bulk"]}
+        self.add(at, "complaint", customer=customer, to=territory)
+        for _ in range(self.dice.randint(3, 7)):
+            at += self.dice.randint(2, 60 * choice((1, 8, 30))) * MINUTE
+            verb, until = choice(usual[state]), at + choice((3, 26, 50)) * HOUR
+            to = territory if verb == "threat" else choice(REPS)
+            self.add(at, verb, customer=customer, who=choice(MANAGERS) if verb in ("assign", "bulk", "note") else OWNER, to=to, until=until)
+            if verb in ("plan", "appointment") and self.dice.random() < 0.4:
+                self.add(until + 5 * MINUTE, "attempt", customer=customer, who=OWNER)
+            if self.dice.random() < 0.2:
+                self.illness(company.people[owner].manager if verb == "escalate" else owner, at + 25 * MINUTE, choice((1, 1, 3)) * DAY)
+            owner = {"assign": to, "bulk": to, "threat": SPECIALIST}.get(verb, owner)
+            state = "contacted" if verb == "contact" else state
+
+    def illness(self, who, at, duration):
+        if not any(action.who == who and action.verb in ("resign", "remove") for action in self.actions):
+            self.add(at, "away", who=who, until=at + duration)
 
     def illnesses(self):
         """The likely owner is ill for a day: before an appointment, or on its day. Some come back early."""

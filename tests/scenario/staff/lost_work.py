@@ -47,7 +47,7 @@ class LostWorkCheck:
             former, action = self.owners.get(number, case.owner), self.actions.get(number)
             if former != case.owner and (former, number) in self.known:
                 self.known.remove((former, number))
-                if not (action and action.who == former and action.verb in ("assign", "undo")):
+                if not (action and action.who == former and action.verb in ("assign", "bulk", "undo")):
                     self.untold[former, number] = Loss(self.cause(former, action))
         self.owners = {number: case.owner for number, case in self.model.cases.items() if case.state != "closed"}
         for (who, number), loss in list(self.untold.items()):
@@ -58,7 +58,7 @@ class LostWorkCheck:
         self.actions, self.told = {}, set()
 
     def cause(self, former, action):
-        if action and action.verb in ("assign", "undo"):
+        if action and action.verb in ("assign", "bulk", "undo"):
             return "a reassignment"
         if self.roles.has_left(former):
             return "a departure"

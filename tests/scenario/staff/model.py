@@ -1,9 +1,10 @@
 """The company and its cases at one moment of a history, and who has which part in a case. All checks share it."""
 
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import UTC, datetime
 
 from .company import CATCH_ALL, DAY
+from .open_work import awaits_return
 from .roles import Roles
 
 OPERATOR = "joe"  # who has summary access to every case
@@ -20,6 +21,7 @@ class Model:
     def __init__(self, history):
         self.roles, self.cases, self.faults = Roles(history.company), {}, []
         self.cases_of_text = {}
+        self.successors = None  # a function: to whom the routes may give a case whose owner has left
         self.reviews = {action.text: action for action in history.actions if action.verb == "review"}
         self.silences = [action for action in history.actions if action.verb == "silence"]
 
@@ -27,20 +29,18 @@ class Model:
     def now(self):
         return self.roles.now
 
-    def fault(self, rule, detail):
+    def fault(self, rule, detail, at=None):
         """detail: a sentence, or the message that breaks the rule."""
         if isinstance(detail, dict):
             detail = "{to} gets {kind} on {channel}: {title}\n{body}".format(**detail)
-        self.faults.append(Fault(rule, self.now, detail))
+        self.faults.append(Fault(rule, (at or self.now).astimezone(UTC), detail))
 
     def is_silenced(self, case):
         return any(silence.to == case.territory and silence.at <= self.now < silence.until for silence in self.silences)
 
     def assignee(self, case, work=None):
-        """A part-timer's delegate keeps a customer's message that they have got, unless they are away."""
-        if work and work.answerer and work.answerer == self.roles.part_timers_delegate(case.owner):
-            return work.answerer
-        return work.assignee if work and work.assignee and not self.roles.has_left(work.assignee) else case.owner
+        who = work and (work.answerer or work.assignee)
+        return who if who and not self.roles.has_left(who) else case.owner
 
     def responsible(self, case, work=None):
         """A closed case stays with an owner who has left, so the routes name a successor."""
@@ -52,7 +52,13 @@ class Model:
         holders = self.responsible(case, work)
         if work and self.roles.is_absent(case.owner):
             holders |= work.substitutes - {None}
+        holders |= {self.roles.substitute(who) for who in holders if self.is_needed_before_return(case, work, who)} - {None}
         return {other for who in holders for other in self.roles.acting_for(who)}
+
+    def is_needed_before_return(self, case, work, who):
+        """An absence has ended, but this item, or any if there is none, is due before the person is at work again."""
+        items = [work] if work else case.items().values()
+        return any(awaits_return(self.roles, who, item) for item in items)
 
     def managers(self, case, work=None, since=0 * DAY):
         """A customer's message becomes the substitute's own work, but the owner's manager may hear of it too."""
@@ -66,9 +72,7 @@ class Model:
     def readers(self, case, text_kind):
         """The access table of docs/start/web.md. Open commitments need only partial access, and the other texts full access."""
         found = self.workers(case) | self.managers(case) | case.helpers | {CATCH_ALL, self.roles.last_rows[case.owner].director}
-        if case.appointment:
-            found |= self.roles.acting_for(case.appointment_with)
-        for work in case.work.values():
+        for work in case.items().values():
             found |= self.workers(case, work)
             if text_kind == "task" and work.kind == "task":
                 found |= self.managers(case, work)

@@ -26,7 +26,7 @@ def real_times(case):
         "resolution": [case.resolution.deadline] if case.resolution else [],
         "commitment": [work.due for work in case.work_of("task")],
         "reply": [work.due for work in case.work_of("answer")],
-        "appointment": [case.last_appointment] if case.last_appointment else [],
+        "appointment": [at for at in (case.last_appointment, case.plan and case.plan.due) if at],
     }
 
 

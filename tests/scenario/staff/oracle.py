@@ -9,13 +9,18 @@ from .cases import Case
 from .company import DAY, MINUTE, NEVER, START, ZONES
 from .deadlines import DeadlineCheck
 from .escalations import check_managers_have_heard, note_escalation
+from .gained_work import GainedWorkCheck
 from .hours import OPENS
 from .lost_work import LostWorkCheck
 from .model import Model
 from .named_deadlines import check_named_deadlines
+from .open_work import actors, assignees, next_manager
 from .owners import OwnerCheck
 from .progress import check_progress
+from .queues import check_queues
 from .recipients import check_recipient
+from .requests import check_request
+from .rights import check_rights
 from .summaries import check_summary
 
 OPENING_EVENTS = ("flagged", "reject", "reopen")  # if these change the owner, commitments and appointments stay where they are
@@ -38,6 +43,8 @@ class Oracle:
         self.checkpoints, self.line = checkpoints(history), 0
         self.model = Model(history)
         self.owners, self.deadlines, self.lost_work = OwnerCheck(self.model), DeadlineCheck(self.model), LostWorkCheck(self.model)
+        self.gained_work = GainedWorkCheck(self.model)
+        self.model.successors = lambda case: {tenure.owner for tenure in self.owners.after_departure(case)}
         self.accepted = {}  # by case number: the action whose state has not been compared yet
 
     def check(self, trace):
@@ -49,6 +56,9 @@ class Oracle:
             elif "state" in record:
                 self.owners.state(record)
                 self.deadlines.state(record, self.accepted.pop(record["case"], None))
+            elif "links" in record:
+                check_queues(self.model, record)
+                check_rights(self.model, record)
             else:
                 self.message(record)
         self.advance(self.end, float("inf"))
@@ -75,11 +85,13 @@ class Oracle:
     def move_clock(self, to):
         if self.model.now < to:
             self.settle()
+            self.gained_work.time_passes(to)
             self.model.roles.move_clock(to)
 
     def settle(self):
         self.owners.settle()
         self.lost_work.settle()
+        self.gained_work.settle()
 
     # ---- the trace
 
@@ -92,8 +104,10 @@ class Oracle:
         if action and action.customer == case.customer and record["event"] == EVENTS.get(action.verb, action.verb):
             del self.actions[record["line"]]
             self.action(case, replace(action, who=case.owner) if action.who == OWNER else action, record)
-        if record["event"] in OPENING_EVENTS:
-            case.owner = record["owner"] or case.owner
+        if record["by"] == "policy" and case.number not in self.accepted:
+            self.owners.step(case)
+        if record["event"] in OPENING_EVENTS and case.previous.state != "open":
+            case.change_owner(record["owner"] or case.owner)
         elif record["owner"]:
             case.hand_over(record["owner"], self.owners.is_return(case, record["owner"]))
             if case.state == "contacted":
@@ -105,13 +119,36 @@ class Oracle:
         roles, owner = self.model.roles, record["owner"] or case.owner
         if roles.has_left(owner):  # a closed case stays with them, but its new work goes to a successor
             owner = min(self.owners.routed(case))
+        if action.verb == "escalate":
+            action = replace(action, to=self.helper(case, action.who))
+        elif action.verb == "refer":
+            action = replace(action, to=self.owners.referred(action))
+        answered = [key for key, request in case.requests.items() if self.answers(case, request, action)]
         case.apply(action, record, roles.last_rows[owner])
+        case.requests = {key: request for key, request in case.requests.items() if key not in answered}
+        self.gained_work.action(case, action, owner)
         self.owners.action(case, action)
         self.lost_work.action(case, action)
         self.accepted[case.number] = action
         self.model.cases_of_text.setdefault(action.text, []).append(case)
 
+    def helper(self, case, asker):
+        """The owner's manager is asked for help. If that is who asks, their own manager is."""
+        manager = next_manager(self.model.roles, case.owner)
+        return next_manager(self.model.roles, asker) if manager == asker else manager
+
+    def answers(self, case, request, action):
+        """The helper's action answers a request. So does that of another superior, except for a transfer."""
+        if action.verb in ("escalate", "undo") or action.who == request.asker:
+            return False
+        helpers = actors(self.model, case, request) | assignees(self.model, case, request)
+        if action.verb not in ("assign", "bulk"):
+            helpers |= self.model.roles.superiors(request.asker) | request.sent_to
+        return action.who in helpers
+
     def message(self, message):
+        check_request(self.model, message)
+        self.gained_work.message(message)
         check_recipient(self.model, message)
         if message["kind"] == "list":
             check_summary(self.model, message)

@@ -6,8 +6,9 @@ from dataclasses import dataclass, replace
 from itertools import takewhile
 
 from .cases import LEAST_NOTICE
-from .company import CATCH_ALL, GROUP, MEMBERS
+from .company import CATCH_ALL, GROUP, MEMBERS, SPECIALIST
 from .hours import after_working_time, next_at_work, shifts
+from .open_work import assignees, next_manager
 
 
 @dataclass(frozen=True)
@@ -26,6 +27,8 @@ class OwnerCheck:
 
     def routed(self, case):
         """If the owner of the territory has left, the next route supplies the owner."""
+        if case.is_severe and not self.roles.has_left(SPECIALIST):
+            return {SPECIALIST}
         if case.territory != GROUP:
             return {CATCH_ALL if self.roles.has_left(case.territory) else case.territory}
         return self.members(case) if self.roles.company.assign else {GROUP}
@@ -51,14 +54,36 @@ class OwnerCheck:
                 return person.delegate
         return who
 
+    def referred(self, action):
+        """A day off is covered as for a new case, but a task neither leaves its author nor goes back to them."""
+        who = self.after_days_off(action.to, action.until)
+        return action.to if action.who in (action.to, who) else who
+
     def present(self, who):
         """Who gets a new case that is meant for this person or group. If all are away, it stays with them."""
         substitute = self.roles.substitute(who) if self.roles.is_absent(who) else None
         return Tenure(substitute, who) if substitute else Tenure(who)
 
+    def is_rerouted(self, case):
+        """Only if the higher severity changes whom the routes name. Otherwise a manager's reassignment stands."""
+        has_risen = case.is_severe and not case.previous.is_severe
+        return has_risen and case.territory != SPECIALIST and not self.roles.has_left(SPECIALIST)
+
+    def after_transfer(self, case, who, by=""):
+        """An open case is covered as a new one is, unless the person takes it themselves."""
+        tenure = self.present(who)
+        if case.state != "open" or who == by:
+            return {Tenure(who)}
+        return {replace(tenure, owner=self.after_days_off(tenure.owner, case.work["call"].due))}
+
+    def step(self, case):
+        """A step has reassigned the case, which still has its former owner. The oracle does not work out when."""
+        self.expected[case.number] = self.after_transfer(case, next_manager(self.roles, case.owner))
+
     def after_opening(self, case, opened_by):
         """A case that reopens keeps its owner. Absences are covered first, and then days off, except for whoever reopens it."""
-        owners = self.routed(case) if not case.owner or self.roles.has_left(case.owner) else {case.owner}
+        is_routed = not case.owner or self.roles.has_left(case.owner) or self.is_rerouted(case)
+        owners = self.routed(case) if is_routed else {case.owner}
         tenures = {self.present(who) for who in owners}
         return {tenure if tenure.owner == opened_by else replace(tenure, owner=self.after_days_off(tenure.owner, case.call_by))
                 for tenure in tenures}
@@ -96,10 +121,12 @@ class OwnerCheck:
             return
         self.before_action[number] = expected
         is_opened = case.state == "open" and case.previous.state != "open"
-        if action.verb == "assign":
-            self.expected[number] = {Tenure(action.to)}
+        if action.verb in ("assign", "bulk"):
+            self.expected[number] = self.after_transfer(case, action.to, action.who)
         elif is_opened:
             self.expected[number] = self.after_opening(case, action.who)
+        elif self.is_rerouted(case) and (case.owner != SPECIALIST or self.roles.is_absent(SPECIALIST)):
+            self.expected[number] = self.after_transfer(case, SPECIALIST)
         elif case.owner == GROUP and action.who in MEMBERS and action.verb in ("attempt", "contact", "appointment"):
             needs_cover = case.state == "open" and self.roles.is_absent(action.who)
             self.expected[number] = {Tenure(GROUP if needs_cover else action.who)}
@@ -144,6 +171,8 @@ class OwnerCheck:
                 names = " or ".join(sorted(tenure.owner for tenure in allowed))
                 self.model.fault(f"owner: {self.difference(case, allowed)}", f"#{number} belongs to {case.owner}, not {names}")
             self.expected[number] = chosen or {Tenure(case.owner)}
+            for request in case.requests.values():
+                request.assignee, = assignees(self.model, case, request)
 
     def difference(self, case, allowed):
         owners = {tenure.owner for tenure in self.expected[case.number]}

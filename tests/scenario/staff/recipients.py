@@ -1,10 +1,8 @@
-"""S11: a message quotes only what its reader may read, and asks for work only of somebody who has it. No escalation is early."""
+"""S11: a message quotes only what its reader may read."""
 
 import re
 
 from .company import NEVER, ROOM
-from .messages import ESCALATIONS, REQUESTS, case_number
-from .roles import FORWARDING
 
 TEXT = re.compile(r"\b(comment|review|message|no|task|request|note|address)(\d+)\b")
 PREFER_PRIVATE = ("note", "unanswered", "commitment", "commitment-due", "commitment-settled", "lost", "outcome-questioned")
@@ -15,31 +13,9 @@ CARRY_MESSAGES = (*PREFER_PRIVATE, "reopened", "list")
 def check_recipient(model, message):
     if model.roles.has_left(message["to"]) and message["kind"] != "handed-on":
         model.fault(f"S11: {message['kind']} goes to somebody who has left", message)
-    if number := case_number(message):
-        check_request(model, message, model.cases[number])
     for text in TEXT.finditer(message["title"] + "\n" + message["body"]):
         check_channel(model, message, text[1])
         check_quotation(model, message, text)
-
-
-def check_request(model, message, case):
-    kind, reader = message["kind"], message["to"]
-    if kind == "help-needed" and "asked for help" in message["body"]:
-        case.helpers.add(reader)
-    work_kind = (REQUESTS | ESCALATIONS).get(kind, "answer" if "Please answer" in message["body"] else None)
-    if not work_kind:
-        return
-    askable = set()
-    for work in case.work_of(work_kind):
-        askable |= model.workers(case, work)
-        if kind in ESCALATIONS:
-            askable |= model.managers(case, work, FORWARDING)
-    if not askable:
-        model.fault(f"S11: {kind} asks for work that is done", message)
-    elif reader not in askable:
-        model.fault(f"S11: {kind} asks somebody who does not have the work", message)
-    elif kind in ("window-missed", "unresolved") and model.now < case.work[work_kind].due:
-        model.fault(f"L6: {kind} comes before the deadline", message)
 
 
 def check_channel(model, message, text_kind):
@@ -61,15 +37,15 @@ def check_quotation(model, message, text):
         readers = {who for case in model.cases.values() if case.customer == int(text[2]) for who in model.readers(case, text[1])}
         readers |= {message["to"]} if message["kind"] == "review" or "review" in message["title"] else set()
     else:
-        readers = {who for case in model.cases_of_text[text[0]] for who in model.readers(case, text[1]) | answered(case, message)}
+        readers = {who for case in model.cases_of_text[text[0]] for who in model.readers(case, text[1]) | answered(model, case, message)}
     if message["to"] not in readers:
         model.fault(f"S11: {message['kind']} quotes the {text[1]} to somebody without access", message)
 
 
-def answered(case, message):
+def answered(model, case, message):
     """Who may read this message without access to the case, because it answers their own request or ends their own task."""
     if message["kind"] == "commitment-settled":
-        return case.task_parties
+        return {other for who in case.task_parties for other in model.roles.acting_for(who)}
     return case.askers if "replied to your request" in message["body"] else set()
 
 

@@ -1,10 +1,11 @@
 """Who has which role at one moment of a history, according to the manual."""
 
+from collections import defaultdict
 from dataclasses import replace
 from functools import cache
 
 from .actions import CHANNEL_FAULTS
-from .company import CATCH_ALL, DAY, GROUP, HOUR, MANAGERS, MEMBERS, ROOM, START, WEEKDAYS, Person
+from .company import CATCH_ALL, DAY, GROUP, HOUR, MANAGERS, MEMBERS, ROOM, START, Person
 from .hours import next_at_work
 
 # A rejected escalation waits for the substitute's next working day, and may arrive after the repair. That grants no quotation.
@@ -15,7 +16,7 @@ class Roles:
     def __init__(self, company):
         self.company, self.now = company, START
         self.last_rows = {GROUP: Person(MANAGERS[0])} | company.people  # of leavers too
-        self.absences, self.channel_faults = {}, {}
+        self.absences, self.channel_faults = defaultdict(list), {}  # a person's absences are in order
         self.acting_for = cache(self.find_acting_for)  # cleared whenever anything changes
 
     def move_clock(self, to):
@@ -26,12 +27,19 @@ class Roles:
         self.acting_for.cache_clear()
         self.company = action.company_after(self.company)
         self.last_rows |= self.company.people
-        if action.verb == "away":
-            self.absences[action.who] = action.until
-        elif action.verb == "back":
-            self.absences.pop(action.who, None)
+        if action.verb in ("away", "back"):  # both replace the present absence
+            earlier = [absence for absence in self.absences[action.who] if absence.until <= action.at]
+            self.absences[action.who] = [*earlier, action] if action.verb == "away" else earlier
         elif action.verb in CHANNEL_FAULTS:
             self.channel_faults[action.to] = action
+
+    def away_since(self, who):
+        """Absences with no working time between them are one."""
+        start = self.now
+        for absence in reversed(self.absences[who]):
+            if start <= next_at_work(self.last_rows[who], absence.until):
+                start = absence.at
+        return start
 
     def has_left(self, who):
         return who != GROUP and (who not in self.company.people or self.company.people[who].leaves <= self.now)
@@ -45,7 +53,10 @@ class Roles:
         return self.now < self.back_at(who)
 
     def back_at(self, who):
-        return self.absences.get(who, START)
+        return self.absences[who][-1].until if self.absences[who] else START
+
+    def at_work_again(self, who):
+        return next_at_work(self.last_rows[who], self.back_at(who))
 
     def working_channels(self, who, since=HOUR):
         """Retries take a while to notice a repair, so a channel counts once it has worked for this long."""
@@ -61,12 +72,6 @@ class Roles:
     def is_rejected(self, who, since=0 * HOUR):
         return who != GROUP and not self.working_channels(who, since) and all(
             self.channel_faults[channel].verb != "outage" for channel in self.last_rows[who].channels.split())
-
-    def part_timers_delegate(self, who):
-        """Who covers this person's days off, if they have any and the delegate is not away."""
-        person = self.last_rows[who]
-        is_covered = self.company.covers_days_off and len(WEEKDAYS[person.days]) < 5 and person.delegate
-        return person.delegate if is_covered and not self.is_absent(person.delegate) else None
 
     def delegate_on(self, who, day):
         """Who covers for this person on that day, if it is a day off."""
@@ -130,6 +135,11 @@ class Roles:
         if person.manager and self.has_left(person.manager):
             return person.director or self.last_rows[person.manager].manager
         return person.manager
+
+    def superiors(self, who):
+        """Everybody above this person."""
+        above = {self.manager(who), self.last_rows[who].director} - {""}
+        return above.union(*map(self.superiors, above))
 
     def managers_of(self, who, since):
         """Everybody who may get an escalation of this person's work. That includes the substitute of a manager who has left."""

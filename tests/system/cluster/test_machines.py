@@ -179,9 +179,9 @@ def test_all_go_by_the_clock_of_the_database_and_doubt_it_together(env: Env):
     a.config.write_text(a.config.read_text() + 'time_zone = "Europe/Lisbon";\n')
     assert a.ctl("reload")["end"] == "waits"
     eventually(lambda: seen_by(b).get("a", {}).get("differs"), "b knows that a has other files")
-    # The hour counts from a's next health check, which writes this line. a answers the command only after that check.
     eventually(lambda: "local configuration differs" in a.log.read_text(), "a has noticed it")
     assert seen_by(a)["a"]["differs"]
+    time.sleep(3)  # The hour counts from the next health check. One runs each second, and leaves no trace.
     clock.clock(HOUR)
     eventually(lambda: all(daemon.ctl("status")["clock"]["cases_held"] == 1 for daemon in (a, b)), "both hold the reminder")
     eventually(lambda: company.heard("ines", "the files differ on a"), "a's files have differed for an hour")

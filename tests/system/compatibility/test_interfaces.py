@@ -12,6 +12,8 @@ from compatibility.interfaces import RECORDING, Interfaces, values
 CHANGED: dict[str, dict] = {
     "page ines digest": {"status": 410},        # this link has no ID, unlike those that 0.8.0 issued for digests
     "ctl scores --by territory": {".groups.name": "10000-19999", ".groups.scope": "&only=territory%3D10000-19999"},     # not the postcode
+    "ctl case 6 --limit 1": {".deliveries.delivery": 110},      # after the upgrade, a substitute is told of one more item
+    "ctl case 15": {".deliveries.delivery": 122},
 }
 
 

@@ -5,9 +5,11 @@ from __future__ import annotations
 import json
 import os
 import random
+import re
 import shutil
 import subprocess
 from datetime import date
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -17,6 +19,7 @@ from harness.company import Company, complaint, day
 from harness.core import DAEMON, PEOPLE, CtlError, Env, csv_text, eventually, person
 from harness.mailserver import ADDRESS
 from harness.reply_team import Team, reply_to
+from intake.test_review import restart_later
 from storage.test_erasure import back_up
 from storage.test_restore import replace_database
 from web.test_page import Phone, link_to
@@ -55,6 +58,15 @@ def test_a_holiday_calendar_that_runs_out_is_reported(env: Env) -> None:
     company.files |= {"this.ics": calendar(10), "next.ics": calendar(300)}
     reload(company)
     assert "holiday_calendar_ends" not in hints(company)
+
+
+def test_an_included_holiday_calendar_is_reported_before_it_runs_out(env: Env) -> None:
+    last = max(re.findall(r"\b20\d{6}\b", (Path(__file__).parents[3] / "conf/holidays/gb.ics").read_text().replace("\n ", "")))
+    company = Company(env)
+    company.main["holidays"] = ["holidays/gb.ics"]
+    company.start()
+    restart_later(env, company.daemon, date.fromisoformat(last) - date.fromisoformat(day(10)))
+    assert "holidays/gb.ics has no holidays beyond the next 30 days" in hints(company)
 
 
 def test_faulty_rows_fall_back_and_the_rest_applies(env: Env) -> None:
@@ -217,6 +229,55 @@ def test_a_leavers_link_does_not_return_with_a_joiner_of_a_similar_name(env: Env
     company.configure()
     company.ctl("reload", "--yes")
     assert [link.ask().status for link in links] == [404, 404]
+
+
+def test_tables_may_keep_a_former_name_or_address(env: Env) -> None:
+    company = Company(env)
+    company.main["absences"] = ["leave.csv", "leave.ics"]
+    company.files |= {
+        "territories.csv": [{"territory": "ANA", "owner": "Lima, Ana"}, {"territory": "BEN", "owner": "ana@example.com"}],
+        "leave.csv": f"person,from,until\nAna Lima,{day(10)},{day(11)}\n",
+        "leave.ics": f"BEGIN:VCALENDAR\nBEGIN:VEVENT\nUID:1\nSUMMARY:Ana Lima: leave\nDTSTART;VALUE=DATE:{day(20).replace('-', '')}\nEND:VEVENT\nEND:VCALENDAR\n"}
+    company.start()
+    leave = company.output("away")
+    company.people["ana"] |= {"name": "Ana Roth", "email": "roth@example.com"}
+    reload(company)
+    assert company.daemon.stop() == 0
+    company.daemon.start()
+    company.produce(complaint("c1", "ana"), complaint("c2", "ben"))
+    assert owners(company) == {1: "ana", 2: "ana"} and "table_row_faulty" not in hints(company)
+    assert "(leave.csv)" in leave and "(leave.ics)" in leave and company.output("away").replace("Roth", "Lima") == leave
+
+    company.people["namesake"] = company.people["ben"] | {"id": "lima", "name": "Ana Lima", "email": "lima@example.com"}
+    reload(company)
+    del company.people["namesake"]
+    company.configure()
+    company.ctl("reload", "--yes")
+    assert r'owner \"lima\" has left' in hints(company)        # The name last meant the namesake.
+
+
+@pytest.mark.parametrize(("before", "after", "is_same"), [
+    ({}, {}, True),
+    ({}, {"name": "Ana Roth", "former_id": "ana"}, True),
+    ({"from": "2019-04-01"}, {"name": "Ana Roth"}, True),
+    ({}, {"name": "Ana Roth"}, False),
+    ({"from": "2019-04-01"}, {"from": "2024-04-01"}, False),
+    ({}, {"manager": "ben"}, False),
+    ({"name": "Ben Okoye"}, {}, False)])
+def test_a_new_id_and_address_keep_the_leave_of_the_same_person_only(env: Env, before: dict, after: dict, is_same: bool) -> None:
+    company = Company(env)
+    company.people = {who: row | {"former_id": ""} for who, row in company.people.items()}
+    company.people["ana"] |= before
+    company.start()
+    company.ctl("away", "ana", "--until", day(5))
+    company.people["ana"] |= {"id": "roth", "email": "roth@example.com"} | after
+    company.files["territories.csv"] = [{"territory": "ANA", "owner": "roth"}]
+    company.configure()
+    assert ("dropped with the row of ana" in company.output("reload", "--yes")) != is_same
+    assert company.daemon.stop() == 0
+    company.daemon.start()
+    company.produce(complaint("c1", "ana"))
+    assert (owners(company)[1] != "roth") == is_same
 
 
 def test_a_reused_id_makes_a_leaver_and_a_joiner(env: Env) -> None:

@@ -51,6 +51,7 @@ def test_untidy_exports_name_the_right_leavers(env: Env) -> None:
     for has_left, *rows in (
             (True, ",,Full-time,False"),
             (True, ",9999-12-31,Terminated,True"),
+            (False, "2023-01-01,2022-12-31,Active,True"),       # hired again
             (False, ",,On leave,False"),
             (False, ",,Terminated,", ",,Active,"),
             (False, ",,Active,", ",,Terminated,"),

@@ -126,7 +126,7 @@ def test_the_last_day_of_the_catch_all_is_announced_and_stops_nothing(env: Env):
     daemon, configure = started(env, {MAIN: {"operators": ["joe"]}}, (1, "Nowhere"))
     configure({"people.csv": [p | {"until": "2090-01-31"} if p["id"] == "joe" else p for p in PEOPLE]})
     said = ctl(env, "reload")
-    assert 'owner "joe" of the last route has an end date' in said and "every operator has an end date" in said, said
+    assert 'in route 2: owner "joe" leaves after' in said, said
     assert daemon.stop() == 0
 
     for path in (env.folder / "closedloop.db.in-force/people.csv", daemon.config.parent / "people.csv"):

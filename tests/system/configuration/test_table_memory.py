@@ -46,7 +46,7 @@ class Site:
         return done.returncode == 0
 
 
-@pytest.mark.parametrize(("name", "fitting"), [("territories.csv", 10_000), ("people.csv", 2_000), ("groups.csv", 10_000), ("absences.csv", 10_000)])
+@pytest.mark.parametrize(("name", "fitting"), [("territories.csv", 10_000), ("people.csv", 2_000), ("groups.csv", 5_000), ("absences.csv", 10_000)])
 def test_a_growing_table_is_refused_and_the_daemon_goes_on(env: Env, name: str, fitting: int) -> None:
     site = Site(env, name)
     site.start()

@@ -257,7 +257,7 @@ def test_a_target_that_is_gone_is_not_used_again_until_a_reload(env: Env):
     crew.daemon.ctl("reload")
     crew.tell(UK)
     eventually(lambda: len(crew.accepted("ana")) == 1, "it is used again")
-    assert len(crew.notices()) == 1
+    assert len([notice for notice in crew.notices() if "works again" not in notice]) == 1
     crew.stop()
     env.fault("Deliveries: a webhook was deleted (410)", within=60, over="make a new one, then reload",
               noticed="the person's next channel is used at once and from then on, the operators are told", logged="a webhook or mailbox no longer exists")

@@ -160,6 +160,55 @@ def test_retry_failed_sends_only_the_latest_of_several_reminders(env: Env):
     assert company.ctl("retry", "--failed") == {"queued": 2, "skipped": 1}
 
 
+def test_retry_failed_ends_the_problem_that_advises_it(env: Env):
+    company = Company(env, give_up="1 hour")
+    company.receivers.smtp("RCPT", {"match": "ben", "reply": "550 5.7.1 Not for you"})
+    company.complain(1, "during")
+    for count, hours in enumerate((5, 20, 0), 1):
+        company.await_deliveries(count, recipient="ben", state="failed")
+        company.wait(hours=hours)
+    eventually(lambda: "notifications_given_up" in company.problems(), "the failures are a problem")
+
+    company.receivers.clear()
+    company.ctl("retry", "--failed")
+    company.await_deliveries(1, message="alert", state="accepted")
+    company.wait(minutes=5)
+    eventually(lambda: not company.deliveries(state="pending"), "the late alert covers the steps")
+    assert not company.deliveries(state="failed")
+    eventually(lambda: "notifications_given_up" not in company.problems(), "the problem ends")
+
+
+def test_mail_to_another_customer_after_an_outage_is_no_all_clear(env: Env):
+    company, daemon = started(env)
+    company.main.write_text(company.main.read_text() + 'customer_messages = { channel = "mail"; send = [ "appointment" ]; };\n')
+    daemon.ctl("reload", "--yes")
+    send(company, daemon, [{"id": name, "customer_id": name, "name": name, "nps": 1, "email": f"{name}@customer.example"} for name in ("marta", "earl")])
+    eventually(lambda: company.mails("ana", "earl"), "the alerts arrive")
+    daemon.ctl("contact", 1, "--by", "ana")
+
+    def customer_mail(case):
+        return [row["state"] for row in daemon.ctl("deliveries", "--case", case) if row["channel"] == "mail:customers" and row["detail"]]
+
+    def problems():
+        return json.dumps(daemon.ctl("status")["troubles"])
+
+    company.receivers.smtp("RCPT", {"match": "customer.example", "reply": "451 4.3.0 Temporary lookup failure"})
+    daemon.ctl("appointment", 1, "--by", "ana", "--at", "9 days")
+    eventually(lambda: customer_mail(1), "the confirmation is tried")
+    restart_later(env, daemon, timedelta(hours=25))
+    eventually(lambda: customer_mail(1) == ["failed"], "it is given up")
+
+    company.receivers.clear()
+    restart_later(env, daemon, timedelta(hours=26))
+    daemon.ctl("message", 2, "--by", "ana", "--text", "We are sorry")
+    eventually(lambda: "accepted" in customer_mail(2), "another customer gets a mail")
+    restart_later(env, daemon, timedelta(hours=27))
+    eventually(lambda: "notifications_given_up" in problems(), "the confirmation is still missing")
+
+    daemon.ctl("retry", "--failed")
+    eventually(lambda: customer_mail(1) == ["accepted"] and "notifications_given_up" not in problems(), "the remedy ends the problem")
+
+
 def test_an_outage_of_customer_mail_ends_with_that_of_staff_mail(env: Env):
     company, daemon = started(env)
     company.main.write_text(company.main.read_text() + 'customer_messages = { channel = "mail"; send = [ "resolved" ]; };\n')

@@ -56,7 +56,7 @@ def test_complaint_15_ten_thousand_answers_over_fifty_people(env: Env) -> None:
     # Whatever the machine's pace: somebody's message number n cannot have arrived before n windows were over.
     rows, arrived = view_rows(store, "v_delivery"), defaultdict(list)
     for row in rows:
-        if row["state"] == "accepted" and not row["list"]:
+        if row["state"] == "accepted" and not row["list"] and row["message"] != "operator":
             arrived[row["recipient"]].append(row["ended_at_us"])
     assert sum(map(len, arrived.values())) == len(messages)
     for rep in reps:

@@ -187,7 +187,8 @@ def test_hostile_records_are_set_aside_with_their_bytes_and_never_stop_a_partiti
     dead = kafka.produce_raw(topic, lines)
     produced = kafka.produce(topic, answers(120))
     daemon = env.daemon(env.config(kafka, topic, receivers, {
-        "closedloopd.conf": {"kafka.dead_letters": dead_topic}})).start()
+        "closedloopd.conf": {"kafka.dead_letters": dead_topic},
+        "sources.d/survey.conf": {"source.tombstones": "set-aside"}})).start()
     settled(daemon, produced, receivers)
     eventually(lambda: all(d["state"] == "published" for d in daemon.ctl("dead-letters")), "all are in their topic")
     found = {d["offset"]: d["reason"] for d in daemon.ctl("dead-letters")}

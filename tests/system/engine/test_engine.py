@@ -62,6 +62,33 @@ def test_all_cases_of_a_rep_move_with_one_notification(env: Env):
     assert daemon.ctl("cases", "--owner", "ben") == []
 
 
+def test_a_reps_work_on_closed_and_other_cases_moves_too(env: Env):
+    daemon, receivers, _ = started(env, 2)
+    daemon.ctl("contact", 1, "--by", "ana")
+    daemon.ctl("commit", 1, "--by", "ana", "--what", "Send the part", "--due", "3 days")
+    daemon.ctl("close", 1, "--by", "ana", "--outcome", "duplicate")
+    daemon.ctl("assign", 2, "--by", "ana", "--to", "joe")
+    daemon.ctl("commit", 2, "--by", "ana", "--what", "Send the manual", "--due", "3 days")
+    daemon.ctl("refer", 2, "--by", "joe", "--to", "ana", "--what", "Check the invoice", "--due", "3 days")
+    move = ("assign", "--from-owner", "ana", "--to", "ben", "--note", "Ana changes her job")
+
+    assert "0 cases and 2 other items would be reassigned to ben" in ctl(env, *move, "--plan")
+    assert "Send the" not in ctl(env, "queue", "ben")
+
+    report = ctl(env, *move)
+    assert "1 reassigned commitment" in report and "2 stays task that was referred to them" in report
+    assert "0 cases and 2 other items reassigned to ben" in report
+    theirs, hers = ctl(env, "queue", "ben"), ctl(env, "queue", "ana")
+    assert "Send the part" in theirs and "Send the manual" in theirs and "Check the invoice" not in theirs
+    assert "Check the invoice" in hers and "Send the" not in hers
+    assert [case["number"] for case in daemon.ctl("cases", "--owner", "ana")] == [1]
+    assert daemon.ctl(*move)["work_reassigned"] == 0
+
+    eventually(daemon.is_settled, "everything is sent")
+    assert receivers.records(path="/hook/ben")
+    assert any("has taken over your commitment: Send the part" in str(told["body"]) for told in receivers.records(path="/hook/ana"))
+
+
 def test_a_key_may_be_repeated_with_fewer_fields_but_not_with_others(env: Env):
     daemon, _, _ = started(env, 1)
     for action, details in ((("attempt", 1, "--by", "ana"), ("--channel", "email", "--result", "bounced", "--minutes", 3)),

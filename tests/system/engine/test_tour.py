@@ -1,4 +1,4 @@
-"""The paths of one response, one escalation and one request in docs/architecture.md are walked in the real daemon with a debugger."""
+"""The paths of one response, escalation, request and absence in docs/architecture.md are walked in the real daemon with a debugger."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ import subprocess
 from pathlib import Path
 
 from harness.chats import page, secret_file
+from harness.company import day
 from harness.core import ROOT, Env, answers, eventually
 from web.test_api import System, token_of
 
@@ -45,10 +46,10 @@ def test_the_path_of_a_response_names_every_stage_and_step():
         assert called == [name for name in files if name in called], function
 
 
-def test_a_response_an_escalation_and_a_request_take_the_documented_steps_in_their_order(env: Env):
-    response, escalation, request = ([function for _, function in tour_steps(f"The path of one {what}")]
-                                     for what in ("response", "escalation", "request"))
-    steps = response + escalation + request
+def test_the_four_paths_take_the_documented_steps_in_their_order(env: Env):
+    response, escalation, request, absence = ([function for _, function in tour_steps(f"The path of one {what}")]
+                                              for what in ("response", "escalation", "request", "absence"))
+    steps = response + escalation + request + absence
     kafka = env.kafka()
     topic = env.topic(kafka)
     receivers = env.receivers()
@@ -75,6 +76,12 @@ def test_a_response_an_escalation_and_a_request_take_the_documented_steps_in_the
         kafka.produce(topic, [answer])
         eventually(lambda: walked.read_bytes().count(f"step {response[-1]}".encode()) >= 2, "the alert and the escalation have arrived")
         assert System(web["listen"], token_of("crm")).ask("cases/1/acts", {"act": "contact", "by": "ana"}).status == 200
+
+        daemon.ctl("commit", 1, "--by", "ana", "--what", "A refund", "--due", "1 day")
+        daemon.ctl("open", "--by", "ana", "--owner", "ana", "--name", "Olga Berg", "--phone", "+44 20 7946 0958", "--comment", "Late")
+        daemon.ctl("away", "ana", "--until", day(5))
+        eventually(lambda: f"step {absence[-1]}" in walked.read_text(errors="replace").partition(f"step {absence[-2]}")[2],
+                   "the substitute is told")
     finally:
         debugger.send_signal(signal.SIGINT)
         debugger.kill()

@@ -119,5 +119,5 @@ def test_hours_in_a_doubtful_time_zone_are_reported(env: Env) -> None:
 def test_a_countrys_name_selects_its_calendar_unless_one_has_that_name(env: Env) -> None:
     (configured(env, {}) / "holidays").mkdir()
     configured(env, {"holidays/uk.ics": (BASE / "holidays.ics").read_bytes()})
-    found = warnings(env, "country", "Germany", "UK", "Atlantis", "España")
-    assert {name: re.search(r"holidays/(\w+)", text)[1] for name, text in found.items()} == {"ana": "de", "eva": "atlantis", "joe": "es"}
+    found = warnings(env, "country", "Nepal", "UK", "Atlantis", "Bolivien")
+    assert {name: re.search(r"holidays/(\w+)", text)[1] for name, text in found.items()} == {"ana": "np", "eva": "atlantis", "joe": "bo"}

@@ -21,10 +21,11 @@ PLATFORMS = Path(__file__).parents[2] / "inputs" / "platforms"
 
 def init(etc: Path, *options, **more) -> subprocess.CompletedProcess:
     zone = () if "--time-zone" in options else ("--time-zone", "UTC")      # the default is the machine's
-    done = run(CTL, "init", etc, *zone, *options, stdin=subprocess.DEVNULL, **more)
+    hours = () if "--hours" in options else ("--hours", "always")           # no result may depend on the time of day
+    done = run(CTL, "init", etc, *zone, *hours, *options, stdin=subprocess.DEVNULL, **more)
     if done.returncode == 0:
         check = run(DAEMON, "-t", "-c", etc / "closedloopd.conf")
-        announced = sum(note in done.stdout for note in ("Without --url", "Without working hours", "No response ID", "cannot mention"))
+        announced = sum(note in done.stdout for note in ("Without --url", "No response ID", "cannot mention"))
         loopback_keys = sum('"token_uri": "https://127.' in path.read_text() for path in etc.glob("credentials/*"))
         assert check.returncode == 0 and check.stderr.count("warning") == announced + loopback_keys, check
     return done
@@ -186,14 +187,31 @@ def test_init_sets_up_each_kind_of_webhook(env: Env) -> None:
 
 def test_init_fits_the_steps_to_a_window_in_working_time(env: Env) -> None:
     for window, reminder in (("1 working hour", []), ("3 working hours", ["1 working hour"]), ("8 working hours", ["4 working hours"]),
-                             ("1 working day", ["4 working hours"])):
+                             ("1 working day", ["4 working hours"]), ("4 hours", ["2 working hours"])):
         etc = env.folder / window.replace(" ", "-")
         done = init(etc, "--sample", sample(env, *responses()), "--window", window, "--hours", "Mo-Fr 09:00-17:00", "--time-zone", "Europe/London")
         assert f"If nobody reaches the customer within {window}," in done.stdout, done
         assert re.findall(r'{ after = "(.*?)"', (etc / "closedloopd.conf").read_text()) == ["0 minutes", *reminder, "window"]
-    done = run(CTL, "init", env.folder / "etc", "--sample", sample(env, *responses()), "--window", "8 working hours", stdin=subprocess.DEVNULL)
-    assert "the deadline includes nights and weekends" in done.stdout, done
-    assert "nights and weekends count" in run(DAEMON, "-t", "-c", env.folder / "etc" / "closedloopd.conf").stderr
+
+
+def test_init_writes_working_hours_and_the_holidays_of_the_zones_country(env: Env) -> None:
+    cases = (("Europe/London", "gb", "holidays of United Kingdom"), ("Europe/Oslo", "no", "Norway"), ("america/new york", "us", "United States"),
+             ("Asia/Calcutta", "in", "India"), ("Asia/Kathmandu", None, 'included for Nepal.\nGenerate one with "holidays/make np"'),
+             ("UTC", None, "names no country"), ("CET", None, "names no country"), ("W. Europe Standard Time", None, "names no country"))
+    for number, (zone, country, note) in enumerate(cases):
+        etc = env.folder / f"etc{number}"
+        done = run(CTL, "init", etc, "--yes", "--sample", sample(env, *responses()), "--time-zone", zone)
+        written = (etc / "closedloopd.conf").read_text()
+        assert note in done.stdout and 'hours = "Mo-Fr 09:00-17:00";' in written, done
+        assert re.findall(r'holidays = \[ "holidays/(.*)\.ics" \]', written) == ([country] if country else []), zone
+    init(env.folder / "always", "--sample", sample(env, *responses()), "--time-zone", "Europe/London", "--hours", "always")
+    assert "holidays" not in (env.folder / "always/closedloopd.conf").read_text()
+
+    (env.folder / "etc0/stories.d").mkdir()
+    (env.folder / "etc0/stories.d/easter.scn").write_text(
+        "at Fri 2027-03-26 10:00 Europe/London\nanswer r-1 customer=c-1 nps=2\nexpect rep gets alert\nat Tue 08:59\nexpect nothing else\n")
+    done = run(CTL, "test", "-c", env.folder / "etc0")
+    assert done.returncode == 0, done
 
 
 def test_init_never_overwrites_and_leaves_nothing_after_a_failure(env: Env) -> None:

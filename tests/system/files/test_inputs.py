@@ -169,7 +169,40 @@ def test_an_unknown_absence_status_is_named_once(env: Env) -> None:
     statuses = "Approved", "", "Cancelled", "Requested", "Pending", "pending", "Not approved", "Genehmigt"
     rows = "".join(f"ben,2099-03-0{day},2099-03-0{day},{status}\n" for day, status in enumerate(statuses, 1))
     done = checked(env, {"absences.csv": "person,from,until,status\nben,2020-01-01,2020-01-02,Past\n" + rows})
-    assert done.returncode == 0 and re.findall('unknown status "(.*?)"', done.stderr) == ["Requested", "Pending", "Not approved"], done
+    assert done.returncode == 0 and re.findall('unknown status "(.*?)"', done.stderr) == ["Requested", "Pending"], done
+
+
+def test_tables_and_calendars_agree_on_what_is_an_absence(env: Env) -> None:
+    at_work = ("Work from home", "WFH Leave", "Remote work", "Home-Office", "Mobiles Arbeiten", "Télétravail", "Teletrabajo", "Trabalho remoto")
+    away = ("Annual leave", "Sick leave", "Parental leave", "Sick, cannot work from home", "Business trip", "Training", "Urlaub", "Congés payés", "Z17", "")
+    void = ("Cancelled by employee", "Not approved", "Rejected", "Nicht genehmigt", "Refusée", "Cancelada")
+    standing = ("Approved", "Pending", "Not yet approved", "Cancellation requested", "Cancellation rejected")
+    rows = [(kind, "Approved", kind in away) for kind in at_work + away] + [("Vacation", status, status in standing) for status in void + standing]
+    only_in_tables = [("Birthday", "", True), ("Vacation", "Vom Mitarbeiter storniert", False), ("Vacation", "Cancellation approved", False)]
+    for name, cases in ("leave.csv", rows + only_in_tables), ("leave.ics", rows):
+        table, events, story = "Employee,Leave Type,Start Date,End Date,Status\n", "", ""
+        for week, (kind, status, is_away) in enumerate(cases):
+            day = date(2026, 1, 6) + timedelta(weeks=week)
+            table += f'Ben Okoye,"{kind}",{day},{day},{status}\n'
+            events += f"BEGIN:VEVENT\nUID:{week}\nSUMMARY:Ben Okoye: {kind} ({status})\nDTSTART;VALUE=DATE:{day:%Y%m%d}\nEND:VEVENT\n"
+            story += (f"at Tue {day} 11:00 UTC\n{'' if week else 'anything may happen'}\nanswer r-{week} customer=c-{week} territory=north nps=2\n"
+                      f"expect case {week + 1} owner is {'joe' if is_away else 'ben'}\nowner closes {week + 1} as duplicate\n")
+        etc = env.folder / name
+        people, territories = env.folder / "staff.csv", env.folder / "areas.csv"
+        people.write_text("id,name,email,manager\nben,Ben Okoye,ben@example.com,joe\njoe,Joe Marsh,joe@example.com,\n")
+        territories.write_text("territory,owner\nnorth,ben\n")
+        (env.folder / "sample").write_text('{"id": "r1", "customer_id": "c1", "nps": 2, "territory": "north"}\n'
+                                           '{"id": "r2", "customer_id": "c2", "nps": 9, "territory": "north"}\n')
+        done = run(CTL, "init", etc, "--yes", "--time-zone", "UTC", "--sample", env.folder / "sample", "--people", people, "--territories", territories,
+                   "--rep", "joe@example.com", "--manager", "joe@example.com")
+        assert done.returncode == 0, done
+        (etc / name).write_text(table if name.endswith("csv") else f"BEGIN:VCALENDAR\n{events}END:VCALENDAR\n")
+        with (etc / "closedloopd.conf").open("a") as main:
+            main.write(f'absences = [ "{name}" ];\n')
+        (etc / "stories.d").mkdir()
+        (etc / "stories.d/leave.scn").write_text(story)
+        done = run(CTL, "test", "-c", etc)
+        assert done.returncode == 0, done
 
 
 def test_a_staff_list_without_an_email_column_names_the_mapping(env: Env) -> None:

@@ -839,6 +839,9 @@ class Env:
                 "store": {"sqlite": None, "postgresql": self.database.conninfo(), "folder": str(self.folder)}, "kafka.group": topic})
         write_config(self.folder / etc, files, changes)
         main = (changes or {}).get("closedloopd.conf", {})
+        if receivers:  # A test that names no operator is not about their notices, which then go to Joe, the catch-all.
+            names_operators = not isinstance(main, dict) or "operators" in main
+            receivers.ignored_words = None if names_operators else "no operator can be reached"
         return merged(files["closedloopd.conf"], main) if isinstance(main, dict) else {}
 
     def daemon(self, settings: Settings, wrapper: Iterable[str] = (), disk: Optional[Disk] = None) -> Daemon:

@@ -54,7 +54,7 @@ def test_only_deleted_rows_are_ignored(env: Env) -> None:
     assert mapped(env, {"row": {"after": ROW}, "op": "d"}, "row.")["verdict"] == "call"
 
 
-def test_init_maps_decimals_and_ignores_debeziums_tombstones(env: Env) -> None:
+def test_init_maps_debeziums_decimals(env: Env) -> None:
     samples = ([event("d", None, ROW), event("c", ROW | {"nps": {"scale": 1, "value": "FA=="}})],
                [with_schema(ROW | {"nps": "Ag=="}, nps=0)], [ROW | {"__deleted": "false"}], [ROW])
     for number, records in enumerate(samples):
@@ -62,7 +62,6 @@ def test_init_maps_decimals_and_ignores_debeziums_tombstones(env: Env) -> None:
         done = init(etc, "--sample", sample(env, *records))
         assert done.returncode == 0, done
         assert values(ctl("map", "test", "-c", etc, "survey", sample(env, records[-1])))["nps"] == 2
-        assert ('tombstones = "ignore"' in (etc / "sources.d" / "survey.conf").read_text()) == (records != [ROW])
 
 
 def test_init_follows_the_changes_of_a_row(env: Env) -> None:

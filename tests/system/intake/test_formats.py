@@ -14,6 +14,7 @@ from intake.test_kafka_health import assert_secret, check_books, health, later, 
 EXPECTED = json.loads((SAMPLES / "expected.json").read_text())
 UNHAPPY = {sample["id"] for sample in EXPECTED.values() if sample["nps"] is not None and sample["nps"] <= 6}
 SAMPLE_SOURCE = {"fields": {"nps": "nps", "comment": "comment"}, "max_age": "3650 days"}
+NO_REVIEW = {"name": "review", "when": "id = 'none has this'", "then": "review"}      # A review would wait for the morning.
 
 
 def value(name):
@@ -28,7 +29,8 @@ def line(name, **options):
 def configure(t, source=None, registry=None, files=None):
     """registry: changes to its settings, or False for none."""
     main = {} if registry is False else {"kafka.schema_registry": {"url": t.registry.url} | (registry or {})}
-    changes = {"closedloopd.conf": main, "sources.d/survey.conf": {"source": SAMPLE_SOURCE if source is None else source}}
+    changes = {"closedloopd.conf": main, "sources.d/survey.conf": {"source": SAMPLE_SOURCE if source is None else source},
+               "rules.d/review.conf": {"rules": (NO_REVIEW,)}}
     return t.env.config(t.kafka, t.topic, t.receivers, changes | (files or {}))
 
 
@@ -212,20 +214,18 @@ def test_every_response_of_a_split_record_counts_once(env: Env):
     assert [case["owner"] for case in t.daemon.ctl("cases")] == ["ana"] * 3
 
 
-def test_an_id_shared_by_two_surveys_is_reported_and_a_composite_id_recovers_it(env: Env):
+def test_an_id_shared_by_two_surveys_alerts_for_both_customers_once(env: Env):
     t = start(env, registry=False)
-    first, second = (raw_line(json.dumps({"survey": name, "response_id": 907, "customer": {"id": name}, "nps": 1}).encode())
-                     for name in ("sales", "repair"))
-    consume(t, first, first, second)
-    eventually(lambda: 'ID "907" at partition 0, offset 2' in output(t.daemon, "status"), "the conflict is reported")
-    assert env.logs().count("different customers have the same response ID") == 1
+    first, second = (raw_line(json.dumps({"survey": name, "response_id": 907, "customer": {"id": name}, "nps": score}).encode())
+                     for name, score in (("sales", 1), ("repair", 2)))
+    consume(t, first, first, second, second)
+    assert sorted(case["customer"] for case in t.daemon.ctl("cases")) == ["repair", "sales"]
+    assert "Nothing is missing" in output(t.daemon, "audit")
 
     configure(t, {"fields": {"nps": "nps", "id": {"at": ["survey", "response_id"], "join": "/"}}}, False)
     t.daemon.ctl("reload")
-    status = output(t.daemon, "status")
-    assert "same response ID" not in status and "replay --source survey" in status, status
-    t.daemon.ctl("replay", "--source", "survey", "--since", "1 hour")
-    await_alerts(t, {"907", "repair/907"})
+    assert t.daemon.ctl("replay", "--source", "survey", "--since", "1 hour")["opened"] == 0
+    assert len(alerted(t.receivers)) == 2
 
 
 def test_a_silent_registry_blocks_neither_commands_nor_shutdown(env: Env):

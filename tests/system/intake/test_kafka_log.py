@@ -274,10 +274,10 @@ def test_holes_of_a_compacted_topic_and_its_tombstones_hold_up_nothing(env: Env)
     daemon.start()
     eventually(lambda: read_to(daemon, topic, max(left) + 1) and daemon.is_settled(), "it is read to its end")
     assert daemon.ctl("status")["answers_read"] == len(left)
-    assert [(d["offset"], d["reason"]) for d in daemon.ctl("dead-letters")] == [(tombstone.offset, "tombstone")]
+    assert not daemon.ctl("dead-letters")
     assert health(daemon) == "ok" and daemon.ctl("status")["kafka"]["gaps"] == 0, "holes are no gap"
     env.fault("Kafka: compaction has taken records away, tombstones are in the log", within=60, over="nothing to do",
-              noticed="what is left is read; tombstones are set aside", logged="nothing")
+              noticed="what is left is read; tombstones are ignored", logged="nothing")
 
 
 def test_records_of_many_megabytes_are_set_aside_or_read_as_the_limit_says(env: Env):

@@ -87,7 +87,8 @@ def test_a_path_continues_into_a_string_that_holds_json(env: Env):
     for value in row, json.dumps(row):
         read = mapped(env, value, fields)
         assert [read[name] for name in ("customer", "nps", "comment", "name")] == ["C-1", 2, "Slow", None]
-    assert mapped(env, row, fields, limits={"depth": 2})["nps"] is None
+    with pytest.raises(AssertionError, match="embedded JSON is nested too deep"):
+        mapped(env, row, fields, limits={"depth": 2})
 
 
 def test_init_and_assess_find_fields_in_a_json_column_and_mention_the_key(env: Env):

@@ -79,9 +79,6 @@ class Survey:
         expected = {"nps_responses": responses, "promoters": promoters, "detractors": detractors}
         eventually(lambda: expected.items() <= self.daemon.ctl("scores", "--period", "all")["total"].items(), f"scores are {expected}")
 
-    def warning(self) -> str | None:
-        return next((t["words"] for t in self.daemon.ctl("status")["troubles"] if "share" in t["what"]), None)
-
 
 def preset(name: str) -> str:
     return (PRESETS / f"{name}.conf").read_text()
@@ -113,23 +110,15 @@ def test_people_behind_a_placeholder_get_a_case_each(env: Env) -> None:
                                                   for step in steps("shared-address-as-customer")))
     assert len({case["customer"] for case in survey.cases()}) == 14
     survey.await_alert("Emil Dahl")
-    assert survey.warning() is None
 
 
-def test_status_warns_of_an_id_that_many_people_share(env: Env) -> None:
+def test_each_of_the_people_who_share_an_id_has_one_case(env: Env) -> None:
     survey, [people] = Survey(env), steps("shared-address-as-customer")
-    survey.send([people[i % 4] | {"id": f"a{i}", "customer": "ACME"} for i in range(12)],
-                [record | {"customer": "K-9999"} for record in people])
-    assert eventually(survey.warning, "status warns") == "case 2 has responses from at least 8 people"
+    survey.send([people[i % 4] | {"id": f"a{i}", "customer": "ACME"} for i in range(12)])
+    assert len(survey.cases()) == 4
     survey.restart()
-    eventually(survey.warning, "status still warns")
-    source = env.folder / "etc" / "sources.d" / "survey.conf"
-    source.write_text(source.read_text().replace('at = "customer";', 'at = "customer"; placeholders = [ "K-9999" ];'))
-    survey.daemon.ctl("reload")
-    survey.send([record | {"id": "b" + record["id"], "customer": "K-9999"} for record in people])
-    assert len(survey.cases()) == 10
-    survey.daemon.ctl("close", 2, "--outcome", "already-handled", "--by", "ana")
-    eventually(lambda: survey.warning() is None, "the warning ends")
+    survey.send([record | {"customer": "ACME"} for record in people])
+    assert len(survey.cases()) == len(people)
 
 
 def test_presets_fall_back_to_what_identifies_the_person(env: Env) -> None:
@@ -149,7 +138,7 @@ def test_presets_fall_back_to_what_identifies_the_person(env: Env) -> None:
             ("qualtrics", {"values.externalDataReference": "${e://Field/id}"}, "marta@example.com"),
             ("qualtrics", {"values.recipientEmail": None, "values.customer_id": "P-40"}, "P-40"),
             ("surveymonkey", {"metadata": {}, "recipient_id": "5647"}, "5647"),
-            ("surveymonkey", {"metadata": {}, "recipient_id": "0"}, None)):
+            ("surveymonkey", {"metadata": {}, "recipient_id": "0"}, "guest/surveymonkey/11802")):
         result = mapped(env, name, record if isinstance(record, Path) else platform(name, record))
         assert (result["verdict"], values(result)["customer"]) == ("call", customer), (name, record)
 

@@ -103,6 +103,28 @@ def test_one_step_opens_the_case_of_a_reviewed_response(env: Env):
     assert not daemon.ctl("reviews") and "Marta" not in Page(page.url).text and daemon.stop() == 0
 
 
+def test_guests_and_colleagues_reach_a_person_and_can_be_erased(env: Env):
+    company, daemon = started(env)
+    records = [{"id": "r1", "nps": 0, "name": "Dora Finn", "territory": "North"},
+               {"id": "r2", "nps": 0, "comment": "Gas smell at 4 Mill Lane"},
+               {"id": "r3", "nps": 1, "customer_id": "acme", "name": "Yara Diaz", "email": "yara@acme.example"},
+               {"id": "r4", "nps": 1, "customer_id": "acme", "name": "Carl Berg", "email": "carl@acme.example"}]
+    send(company, daemon, records + records)
+    assert sorted(case["customer"] for case in daemon.ctl("cases")) == ["acme", "acme", "guest/survey/r1"]
+    [review] = daemon.ctl("reviews")
+    assert "review list of ana" in ctl(env, "why", "--response", "r2") and "Nothing is missing" in ctl(env, "audit")
+    assert "review list of ana" in ctl(env, "map", "test", "survey", sample(env, records[1]))
+    eventually(lambda: any("someone else at this company" in " ".join(mail.split()) for mail in company.mails("ana", "")),
+               "an alert names the colleague's case")
+
+    for customer, words in (("guest/survey/r1", ["Dora Finn"]), (review["customer"], ["Mill Lane"]), ("acme", ["Yara", "Carl"])):
+        assert all(word in json.dumps(daemon.ctl("export", "--customer", customer)) for word in words)
+        daemon.ctl("forget", "--customer", customer)
+    send(company, daemon, records * 3)
+    assert [(case["state"], case["customer"]) for case in daemon.ctl("cases")] == [("closed", None)] * 3
+    assert not daemon.ctl("reviews") and daemon.stop() == 0
+
+
 def test_a_review_list_shows_each_comment_with_its_lines(env: Env):
     company, daemon = started(env)
     send(company, daemon, [{"id": name, "name": name, "phone": f"+44 20 7946 095{i}", "comment": f'The 55" screen:\n- {name}'}

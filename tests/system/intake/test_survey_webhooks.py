@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import base64
+import copy
 import hmac
 import http.client
 import json
 import shutil
-import signal
 import subprocess
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -301,20 +301,48 @@ def test_only_unauthenticated_bursts_are_rate_limited(env: Env):
     assert platform.daemon.metric("closedloop_webhooks_total", 'status="429"') == 1
 
 
-def test_without_kafka_the_answer_is_503_and_the_retry_alerts_once(env: Env):
-    platform = Platform(env, env.kafka(own=True)).start()
-    first, second = complaint(1), complaint(2)
-    assert platform.post(first) == 200 and len(platform.alerts(1)) == 1
+def test_without_kafka_webhooks_are_stored_and_produced_in_order_after_a_restart(env: Env):
+    platform = Platform(env, env.kafka(own=True))
+    platform.source = {"source.fields.email": "customer.email"}
+    platform.start()
+    assert platform.post(complaint(1)) == 200 and len(platform.alerts(1)) == 1
     platform.kafka.kill()
-    assert platform.post(second) == 503 and "Kafka" in platform.trouble()
-    with ThreadPoolExecutor(1) as pool:
-        waiting = pool.submit(platform.post, second)
-        time.sleep(1)
-        platform.daemon.send(signal.SIGTERM)
-        assert waiting.result() == 503
-    assert platform.daemon.stop() == 0
+    versions = [complaint(2, version=version) for version in range(70)]
+    assert {platform.post(body) for body in versions} == {200} and not platform.trouble()
+
+    assert [platform.post(complaint(3)), platform.post(complaint(4, customer={"id": "c-4", "email": "Una@example.org"}))] == [200, 200]
+    assert platform.daemon.ctl("status")["webhooks_waiting"] == 72
+    stored, = platform.daemon.ctl("export", "--customer", "c-3")["stored_webhooks"]
+    assert json.loads(stored["value"])["response_id"] == "r-3"
+    for customer in ("c-3", "una@example.org"):
+        assert len(platform.daemon.ctl("forget", "--customer", customer)["stored_webhooks"]) == 1
+    platform.daemon.kill()
 
     platform.kafka.start()
     platform.daemon.start()
-    eventually(lambda: platform.post(second) == 200, "the retry is accepted")
-    assert len(platform.alerts(len(platform.records()) - 1)) == 2
+    assert len(platform.alerts(70)) == 2
+    assert [record["payload"].encode() for record in platform.records() if '"r-1"' not in record["payload"]] == versions
+    eventually(lambda: platform.daemon.ctl("status")["webhooks_waiting"] == 0, "the stored webhooks are deleted")
+
+
+def test_instances_share_the_stored_webhooks_and_need_either_kafka_or_the_database(env: Env):
+    kafka, server = env.kafka(own=True), env.postgres()
+    first = Platform(env, kafka)
+    second = copy.copy(first)
+    second.port = free_port()
+    platforms, webhook = [first, second], {"signature": "typeform", "secret": first.secret(SECRET)}
+    for name, platform in zip("ab", platforms):
+        changes = {"closedloopd.conf": {"intake.listen": f"127.0.0.1:{platform.port}"}, "sources.d/survey.conf": {"source.webhook": webhook}}
+        platform.daemon = env.instance(name, server.conninfo(), kafka, first.topic, first.receivers, changes).start()
+    kafka.kill()
+    versions = [complaint(1, version=version) for version in range(10)]
+    assert {platforms[i % 2].post(body) for i, body in enumerate(versions)} == {200}
+    eventually(lambda: first.daemon.ctl("status")["webhooks_waiting"] == 10, "each instance counts them all")
+
+    server.stop()
+    assert first.post(complaint(2)) == 503
+    server.start()
+    assert first.daemon.stop() == 0
+    kafka.start()
+    eventually(lambda: second.daemon.ctl("status")["webhooks_waiting"] == 0, "the other instance writes them")
+    assert [record["payload"].encode() for record in first.records()] == versions

@@ -553,6 +553,7 @@ class Receivers:
         self.seen: list[dict] = []
         self.parsed_mails: list[EmailMessage] = []      # tests poll them, and parsing is slow
         self.read_bytes = 0
+        self.ignored_words: Optional[str] = None        # records() leaves out the requests whose body has them
         command = [sys.executable, str(Path(__file__).resolve()), "--record", str(self.file), "--until-stdin-closes"]
         for name, value in options.items():
             command += [f"--{name.replace('_', '-')}", str(value)]
@@ -625,6 +626,8 @@ class Receivers:
         """What has been recorded so far; path "/hook/*" means all below it."""
         self.read_on()
         for record in self.seen:
+            if self.ignored_words and self.ignored_words in (record.get("body") or ""):
+                continue
             if (not kind or record["kind"] == kind) and (not path or path_matches(record.get("path", ""), path)):
                 yield record
 

@@ -427,10 +427,7 @@ def test_a_case_that_reached_no_person(env: Env):
     assert site.alerts("/hook/ana") == Counter(["failed"]) and site.alerts("/hook/ben") == Counter(["failed", "called"])
 
     site.produce([response("failed", customer="another")])
-    assert [m["reason"] for m in site.audit(code=65)["missing"]] == ["id_conflict"]
-    assert site.audit("--repair", code=65)["repaired"] == 0
-    site.daemon.ctl("audit", "--dismiss")
-    site.await_outcomes(notified=2, dismissed=1)
+    site.await_outcomes(notified=3)
 
 
 def test_what_was_not_read_is_never_clean(env: Env):
@@ -482,7 +479,6 @@ def test_a_stopped_partition_is_reported_and_repaired(env: Env):
 def test_an_implausible_funnel_is_reported_and_a_plausible_one_is_not(env: Env):
     kinds = {"too old to alert": responses("a", 60, every=2, days_ago=900),
              "have no customer": responses("b", 60, every=2, customer=None),
-             "reuse an ID": [each for i in range(30) for each in (response("same", i % 7), response("happy", 9))],
              "joined a case": responses("c", 60, every=2, customer="shared"),
              "": responses("small", 12, days_ago=900)}
     kafka = MockCluster(env, "answers:1", *(f"t{i}:1" for i in range(len(kinds) + 1)))
@@ -495,23 +491,23 @@ def test_an_implausible_funnel_is_reported_and_a_plausible_one_is_not(env: Env):
     site.start()
     for i, made in enumerate(kinds.values()):
         kafka.produce(f"t{i}", made)
-    kafka.produce("t5", responses("d", 30))
+    kafka.produce("t4", responses("d", 30))
     warnings = {source["source"]: source["warning"] for source in site.audit()["sources"]}
-    assert warnings.pop("survey") is warnings["t5"] is None
-    assert any(hint["source"] == "t5" and "30 of 30 responses are flagged" in hint["words"] for hint in site.daemon.ctl("status")["hints"])
-    assert 'flagged responses is unusual: source "t5"' in env.logs() and 'are not being called: source "t5"' not in env.logs()
+    assert warnings.pop("survey") is warnings["t4"] is None
+    assert any(hint["source"] == "t4" and "30 of 30 responses are flagged" in hint["words"] for hint in site.daemon.ctl("status")["hints"])
+    assert 'flagged responses is unusual: source "t4"' in env.logs() and 'are not being called: source "t4"' not in env.logs()
     for i, words in enumerate(kinds):
         assert words in warnings[f"t{i}"] and warnings[f"t{i}"].count("What to do") == 1 if words else warnings[f"t{i}"] is None, warnings
 
     def implausible():
         return sum("many responses trigger no alert" in trouble["what"] for trouble in site.daemon.ctl("status")["troubles"])
 
-    assert implausible() == site.daemon.metric("closedloop_audit_warnings") == 4
-    eventually(lambda: sum("many responses trigger no alert" in r["body"] for r in site.receivers.records("http", "/hook/ines")) == 4, "Ines is told")
+    assert implausible() == site.daemon.metric("closedloop_audit_warnings") == 3
+    eventually(lambda: sum("many responses trigger no alert" in r["body"] for r in site.receivers.records("http", "/hook/ines")) == 3, "Ines is told")
     assert site.daemon.ctl("audit", "--dismiss", "--source", "t0") == {"dismissed": 1}
-    kafka.produce("t5", responses("happy", 10, every=10))
+    kafka.produce("t4", responses("happy", 10, every=10))
     site.audit()
-    assert implausible() == 3 and "responses are flagged" not in site.run("status")[1]
+    assert implausible() == 2 and "responses are flagged" not in site.run("status")[1]
 
 
 def test_the_nightly_audit_finds_a_loss_and_clears_it_after_a_replay(env: Env):

@@ -257,3 +257,22 @@ def test_a_failure_that_two_recipients_shared_ends_when_it_ends_for_one(env: Env
     site.receivers.clear()
     site.await_note("resolved: a message could not be delivered")
     eventually(site.is_well, "nothing of hers is left to try")
+
+
+def test_a_removed_operators_manager_hears_once_of_the_routes_and_territories_that_they_leave(env: Env):
+    routes = ({"name": "key accounts", "when": "nps = 0", "owner": "ana"}, {"when": "exists territory", "owner": "territory"}, {"owner": "ben"})
+    main = {"operators": [PEOPLE[0]["email"]], "routes": routes}
+    people = [row | {"manager": "ines"} if row["id"] == "ana" else row | {"delegate": ""} for row in PEOPLE]
+    site = Watched(env, {MAIN: main, "people.csv": people}).start()
+    for _ in range(2):
+        site.reload({MAIN: main, "people.csv": people[1:]})
+        [note] = site.await_note("have lost their owner")
+        assert "key accounts" in note and "territory UKI" in note and "no operator can be reached" in note
+        for command in (["reload", "--plan"], ["reload"], ["doctor", "-c", site.daemon.config]):
+            said = " ".join(site.run(*command)[1].split())
+            assert 'route "key accounts": owner "ana" has left' in said and 'territory "UKI": owner "ana" has left' in said, said
+        site.await_note("all operators have left")
+        assert "territory UKI" in site.run("status")[1]
+        assert site.daemon.stop() == 0
+        site.start()
+    assert len(site.notes("UKI")) == 1

@@ -10,7 +10,7 @@ import time
 from datetime import UTC, datetime, timedelta
 
 import pytest
-from harness.core import DAEMON, PEOPLE, Env, eventually, raw_line
+from harness.core import DAEMON, PEOPLE, Env, eventually, instant_text, raw_line
 
 from monitoring.test_audit import MAIN, POLICY, RULES, SOURCE
 from monitoring.test_problems import Watched
@@ -241,6 +241,15 @@ def test_a_case_of_which_nobody_will_hear_for_weeks(env: Env):
     eventually(lambda: "(#4)" in site.problems().get("cases_unnotified", ""), "status names the case")
 
 
+def test_an_alert_counts_although_the_surveys_clock_is_a_little_ahead(env: Env):
+    site = Survey(env).start()
+    site.kafka.produce_lines(site.topic, [raw_line(json.dumps(record("a")).encode(), at_ms=int(time.time() + 120) * 1000)], "--raw")
+    eventually(lambda: site.daemon.ctl("cases") and site.daemon.ctl("case", 1)["case"]["told_at"], "the owner is alerted")
+    site.daemon.ctl("silence", "--customer", "c-a", "--until", "89 days", "--by", "joe", "--reason", "test")
+    site.daemon.ctl("assign", 1, "--to", "ben")
+    assert "Nothing is missing" in site.run("audit")[1]
+
+
 def test_a_group_whose_members_have_all_left(env: Env):
     site = Survey(env, {"people.csv": [each | {"until": "2020-01-01" if each["id"] == "ben" else ""} for each in PEOPLE],
                         "groups.csv": "group,member,manager\ndesk,ben,joe\n", "territories.csv": "territory,owner\nUKI,desk\n"}).start()
@@ -249,20 +258,26 @@ def test_a_group_whose_members_have_all_left(env: Env):
     eventually(lambda: "a" in site.alerts("/hook/joe"), "the next in line is alerted")
 
 
-def test_a_new_response_under_an_old_id_but_not_a_copy(env: Env):
+def test_an_edit_or_a_touched_row_under_an_old_id_is_no_finding(env: Env):
     site = Survey(env).start()
-    first = record("a", 6, comment="A bit slow", wave="1")
+    first = record("a", 6, comment="A bit slow", at=instant_text(datetime.now(UTC) - timedelta(days=2)))
+    site.map(fields={"submitted": "at"}).reload({})
     site.send([first])
     site.daemon.ctl("close", 1, "--by", "ana", "--outcome", "not-a-complaint")
-    site.send([first])
-    site.is_quiet()
-    site.send([first | {"nps": 0, "comment": "Broken again", "wave": "2"}])
-    report = site.audit(code=65)
-    assert [m["reason"] for m in report["missing"]] == ["id_reused"] and "add a second field to fields.id" in report["reasons"][0]["remedy"]
-    assert not site.is_well() and eventually(lambda: site.notes("some flagged responses triggered no alert"), "the operator is notified")
-    site.map(fields={"id": {"at": ["wave", "id"], "join": "/"}}).reload({})
-    report = site.audit("--repair")
-    assert report["repaired"] == 1 and report["outcomes"]["duplicate"] == 1 and site.is_well()
+    site.send([first, first | {"at": instant_text(datetime.now(UTC))}])
+    assert not site.audit()["missing"]
+    site.send([first | {"nps": 0, "comment": "Broken again"}])
+    eventually(lambda: "Broken again" in json.dumps(list(site.receivers.records("http"))), "the owner hears of the edit")
+    assert not site.audit()["missing"] and site.is_well()
+
+
+def test_records_that_are_sent_again_with_their_score_settle_the_broken_ones(env: Env):
+    site, made = Survey(env).start(), batch("b", count=36)
+    site.send(batch("a"))
+    site.send([{"score" if key == "nps" else key: value for key, value in each.items()} for each in made])
+    site.reported("dissatisfied customers triggered no alert")
+    site.send(made)
+    assert "triggered no alert" not in site.run("audit", "--repair")[1]
 
 
 def test_copies_are_no_finding_also_after_the_id_changes(env: Env):
@@ -451,14 +466,26 @@ def test_values_that_an_alert_would_misstate_or_omit_are_reported(env: Env):
     eventually(lambda: all(name in site.problems()["score_unreadable"] for name in fields.keys() - {"weight"}), "each field is named")
 
 
-def test_amounts_with_three_decimals_are_decimals_and_cause_one_hint(env: Env):
+def test_ambiguous_or_foreign_money_is_reported_and_excludes_nobody(env: Env):
+    site = Survey(env, rules("nps <= 6", {"name": "small", "when": "value < 1000", "then": "note", "overrides": True}))
+    site.map(fields={"value": {"at": "value", "type": "number", "unit": "EUR"}}).start()
+    site.send([record("ambiguous", 2, value="950.000")])
+    [note] = eventually(lambda: site.notes("unreadable score or field"), "the operator is notified")
+    assert "value is an ambiguous number" in note and "if 1.200 means 1200" in note, note
+    site.send([record("foreign", 2, value="$ 500"), record("small", 2, value="500 €")])
+    eventually(lambda: "another currency" in site.problems()["score_unreadable"], "the currency is named as the cause")
+    eventually(site.daemon.is_settled, "the cases are stored")
+    assert {case["customer"] for case in site.daemon.ctl("cases")} == {"c-ambiguous", "c-foreign"}
+
+
+def test_other_numbers_with_three_decimals_are_decimals_and_cause_one_hint(env: Env):
     """As Debezium sends DECIMAL(10,3)."""
-    value = {"at": "value", "type": "number", "unit": "EUR"}
-    site = Survey(env, rules("nps <= 6", {"name": "key", "when": "nps <= 8 and value >= 10000", "policy": "one-day"},
-                             {"name": "small", "when": "value < 50", "then": "note", "overrides": True}))
-    site.map(fields={"value": value}).start()
+    weight = {"at": "value", "type": "number", "unit": "kg"}
+    site = Survey(env, rules("nps <= 6", {"name": "key", "when": "nps <= 8 and weight >= 10000", "policy": "one-day"},
+                             {"name": "small", "when": "weight < 50", "then": "note", "overrides": True}))
+    site.map(fields={"weight": weight}).start()
     site.send([record("unhappy", 2, value="950.000"), record("passive", 8, value="950.000"), record("small", 2, value="12.500")])
-    [note] = eventually(lambda: site.notes("value has numbers such as 1.200, which are read as 1.2"), "the operator gets a hint")
+    [note] = eventually(lambda: site.notes("weight has numbers such as 1.200, which are read as 1.2"), "the operator gets a hint")
     assert [(case["customer"], case["rule"]) for case in site.daemon.ctl("cases")] == [("c-unhappy", "detractor")]
     assert site.daemon.metric("closedloop_responses_total", 'outcome="unjudgeable"') == 0
     assert site.run("status", "--check")[0] == 0 and "decimal_mark" in site.run("status")[1]
@@ -466,8 +493,8 @@ def test_amounts_with_three_decimals_are_decimals_and_cause_one_hint(env: Env):
     assert site.daemon.stop() == 0
     site.sent = 0
     site.start().send([record("later", 2, value="100.250")])
-    site.hinted("number_ambiguous", "value has numbers")
-    site.map(fields={"value": value | {"decimal_mark": "."}}).reload({})
+    site.hinted("number_ambiguous", "weight has numbers")
+    site.map(fields={"weight": weight | {"decimal_mark": "."}}).reload({})
     site.send([record("last", 2, value="100.250")])
     site.is_quiet()
     assert not site.daemon.ctl("status")["hints"] and site.notes("1.200") == [note]

@@ -56,7 +56,7 @@ def test_responses_without_a_case_are_found_and_explained(env: Env):
     assert first_line(daemon, 4711, code=66) == "there is no case 4711; for a customer ID, use --customer 4711"
     assert 'unexpected argument "Content"; a value with spaces needs quotes' in first_line(daemon, "Zoë", "Content", code=64)
     assert "cannot be read: no id" in first_line(daemon, "uli@example.org")
-    assert "another customer's response has the same ID" in first_line(daemon, "Ida Twin")
+    assert reason(daemon, "Ida Twin")["case"] != reason(daemon, "Diana Evans")["case"]
     assert "older than source.start" in first_line(daemon, "--response", "r-eva")
     assert [found["who"] for found in daemon.ctl("why", "Eva Early")["reasons"]] == ["Eva Early"]
     assert {found["who"] for found in daemon.ctl("why", "eva")["reasons"]} == {"Eva Early", "Diana Evans"}

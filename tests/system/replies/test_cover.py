@@ -70,6 +70,43 @@ def test_a_former_owner_reports_a_call_on_the_page(env):
     assert Page(page.url, [("result", "recovered")]).status != 500 and office.case()["state"] == "contacted"
 
 
+def test_a_form_that_arrives_after_a_reassignment_is_kept_as_a_report(env):
+    office = Office(env)
+    page = Page(link(office.alert))
+    office.ctl("assign", 1, "--to", "dan", "--by", "joe")
+    saved = page.submit(result="spoke", spoke_note="All is well.", next="recovered")
+    assert "Saved. You added a note." in saved.text and "Not saved: the case was not closed" in saved.text
+    page.submit(result="spoke", spoke_note="All is well.", next="recovered")
+    assert "Not saved: no commitment" in page.submit(result="spoke", next="commit", promise="A refund", due=day(3)).text
+    saved = page.submit(result="voicemail", attempt_note="Try after five")
+    assert "Saved." in saved.text and "Not saved" not in saved.text
+    saved = page.submit(result="lost", close_note="She has cancelled")
+    assert "Not saved: the case was not closed" in saved.text
+    assert [note for _, note in office.acts("ana")] == [
+        "I spoke to them. All is well. Suggested outcome: recovered", f"I spoke to them. Promised by {day(3)} 17:00: A refund",
+        "I left a message. Try after five", "Suggested outcome: lost. She has cancelled"]
+    assert office.case()["state"] == "open" and office.case()["attempts"] == 0
+    office.mail("dan@example.com", "She has cancelled")
+    assert "Not saved" not in saved.submit(result="spoke").text
+
+    for fields in [("result", "help"), ("help-note", "Please")], [("result", "in-an-hour")], [("result", "note")]:
+        refused = Page(page.url, fields)
+        assert "Not saved" in refused.text and "do anything else" not in refused.text
+
+
+def test_a_form_that_cannot_be_kept_says_so(env):
+    office = Office(env)
+    page = Page(link(office.alert))
+    office.ctl("close", 1, "--by", "joe", "--outcome", "duplicate")
+    assert "Not saved" in page.submit(result="voicemail").text
+    for change, status in ({"email": "roth@example.com"}, 410), ({"until": day(-2)}, 404):
+        office.people["ana"] |= change
+        office.configure()
+        office.ctl("reload", "--yes")
+        refused = page.submit(result="spoke")
+        assert refused.status == status and "Not saved" in refused.text and "Not saved" not in Page(page.url).text
+
+
 def test_other_reports_are_notes_and_the_receipts_are_alike(env):
     office = Office(env)
     office.ctl("assign", 1, "--to", "dan", "--by", "joe")

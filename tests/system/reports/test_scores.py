@@ -167,6 +167,45 @@ def test_moving_a_partition_back_counts_only_what_was_never_read(env: Env) -> No
     wait_for(daemon, old + new)
 
 
+def test_a_replay_counts_the_scores_that_were_not_counted_before(env: Env) -> None:
+    kafka = env.kafka()
+    topic = env.topic(kafka)
+
+    def made(prefix: str, count: int, **answers: int) -> list[dict]:
+        return [marker(f"{prefix}-{i}") | {"answers": answers} for i in range(count)]
+
+    def counted() -> tuple[int, int]:
+        total = daemon.ctl("scores", "--period", "all")["total"]
+        return total["responses"], total["detractors"]
+
+    def reconfigure(source: dict) -> None:
+        env.config(kafka, topic, receivers, changes() | {"sources.d/survey.conf": FIELDS | {"source.start": "latest"} | source})
+        daemon.ctl("reload", "--yes")
+
+    receivers = env.receivers()
+    kafka.produce(topic, made("before-start", 3, nps=1))
+    first = {"source.start": "latest", "source.ignore": "nps = 8"}
+    daemon = env.daemon(env.config(kafka, topic, receivers, changes() | {"sources.d/survey.conf": FIELDS | first})).start()
+    daemon.ctl("partition", topic, 0, "--from", 3)
+    kafka.produce(topic, made("renamed", 6, score=0) + made("ignored", 2, nps=8) + made("promoter", 10, nps=10))
+    eventually(lambda: counted() == (10, 0), "the promoters count")
+    daemon.kill()
+    daemon.start()
+
+    mended = {"source.fields.nps": {"at": ["answers.nps", "answers.score"], "type": "number", "scale": [0, 10]}}
+    reconfigure(mended)
+    for _ in range(2):
+        daemon.ctl("replay", "--source", SOURCE, "--partition", 0, "--from", 3)
+        assert counted() == (18, 6)
+    for _ in range(2):
+        daemon.ctl("replay", "--source", SOURCE, "--partition", 0, "--from", 0)
+        assert counted() == (21, 9)
+
+    reconfigure(mended | {"source.fields.id": {"at": ["response_id", "response_id"], "join": "/"}})
+    daemon.ctl("replay", "--source", SOURCE, "--partition", 0, "--from", 3)
+    assert counted() == (21, 9)
+
+
 def test_topics_and_fields_in_reports_and_digests(env: Env) -> None:
     kafka = env.kafka()
     topic, made = env.topic(kafka), backfill()

@@ -1,8 +1,10 @@
 """A daemon that a database error stops tells the operators, at most once a day."""
 
 import json
+import time
+from datetime import timedelta
 
-from harness.core import Env, answers
+from harness.core import Env, answers, eventually
 from mocks.fault_time import Faults
 
 from storage.test_store_faults import damage, ended, failing_disk, refused
@@ -128,3 +130,32 @@ def test_an_instance_that_cannot_use_postgresql_speaks_only_for_itself(env: Env)
         assert ended(second.start(is_ready=False)) == 78
     (notice,) = (text for text in stop_notices(receivers) if r"Instance \"b\"" in text)
     assert "the other instances" in notice and "No alerts are sent" not in notice, notice
+
+
+def test_a_long_wait_for_postgresql_is_reported_once_and_so_is_its_end(env: Env):
+    """No operator is set, so the notices go to Joe, the catch-all."""
+    kafka, receivers, database, faults = env.kafka(), env.receivers(), env.postgres(), Faults(env.folder)
+    daemon = env.instance("a", database.conninfo(), kafka, env.topic(kafka), receivers, {"closedloopd.conf": {"operators": None}})
+    daemon.environment = faults.environment
+    database.stop()
+
+    def notices(words):
+        return [record for record in receivers.records("http", "/hook/joe") if words in record["body"]]
+
+    for start in (1, 2):
+        daemon.kill()
+        daemon.start(is_ready=False)
+        eventually(lambda start=start: env.logs().count("could not connect to PostgreSQL") >= start, "it waits")
+        time.sleep(1)
+        assert len(notices("PostgreSQL is unreachable")) == start - 1
+        faults.set(boot_us=start * timedelta(days=2) / timedelta(microseconds=1))
+        eventually(lambda: notices("PostgreSQL is unreachable"), "the wait is reported")
+        time.sleep(1)
+    assert not notices("resolved")
+
+    database.start()
+    daemon.await_ready()
+    eventually(lambda: notices("resolved: PostgreSQL is reachable again"), "the end is reported")
+    assert daemon.stop() == 0
+    eventually(daemon.start().is_settled, "it runs again")
+    assert len(notices("PostgreSQL is unreachable")) == 1 and len(notices("resolved: PostgreSQL")) == 1

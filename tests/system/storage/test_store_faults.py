@@ -273,6 +273,11 @@ def damage(store, table):
     return store.read_bytes()
 
 
+def has_ended_after_reading_a_case(daemon):
+    timed_ctl(daemon, "case", 1)
+    return daemon.process.poll() is not None
+
+
 def test_a_damaged_store_is_kept_as_it_is_and_the_way_out_is_said(env: Env):
     kafka, receivers = env.kafka(), env.receivers()
     topic = env.topic(kafka)
@@ -281,13 +286,13 @@ def test_a_damaged_store_is_kept_as_it_is_and_the_way_out_is_said(env: Env):
     settled(daemon, produced, receivers)
     assert daemon.stop() == 0
     sound = daemon.store.read_bytes()
-    for table, is_seen_at_start in (("cases", True), ("case_event", True), ("response", False)):
+    for table, is_seen_at_start in (("cases", True), ("case_event", True), ("response", True), ("delivery", False)):
         daemon.store.write_bytes(sound)
         kept = damage(daemon.store, table)
         daemon.start(is_ready=False)
         if not is_seen_at_start:
-            daemon.await_ready()
-            timed_ctl(daemon, "case", 1)
+            # The integrity check or a job may find the damage before the command does.
+            eventually(lambda: has_ended_after_reading_a_case(daemon), "the damage is found")
         assert ended(daemon) == 65, daemon.log_tail()
         assert "the database is corrupt" in daemon.log_tail() and "closedloopd --restore BACKUP" in daemon.log_tail()
         assert daemon.store.read_bytes() == kept, "the file was changed"

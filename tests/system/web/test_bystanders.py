@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import time
+from collections.abc import Callable
 
 import pytest
 from harness.company import STAFF, Company, complaint, day
@@ -46,12 +47,18 @@ def leader(company: Company, column: str) -> None:
     reload(company)
 
 
+def task_during(company: Company, time_off: Callable[[], object]) -> None:
+    """A substitute has rights in a case only with work in it."""
+    time_off()
+    company.ctl("refer", 1, "--by", "joe", "--to", "ana", "--what", "Refund", "--due", "2d")
+
+
 # Each gives Eva a right, mostly on Ana's case. With it: those who may lose or gain something too.
 GRANTS = {
     "a manager's delegate": (lambda c: c.ctl("away", "joe", "--until", day(3), "--delegate", "eva"), set()),
     "a manager's day off": (lambda c: day_off(c, "joe"), set()),
-    "a rep's delegate": (lambda c: c.ctl("away", "ana", "--until", day(3), "--delegate", "eva"), {"ana", "joe", "mia"}),
-    "a rep's day off": (lambda c: day_off(c, "ana"), set()),
+    "a rep's delegate": (lambda c: task_during(c, lambda: c.ctl("away", "ana", "--until", day(3), "--delegate", "eva")), {"ana", "joe", "mia"}),
+    "a rep's day off": (lambda c: task_during(c, lambda: day_off(c, "ana")), {"ana", "mia"}),
     "a referred task": (lambda c: c.ctl("refer", 1, "--by", "ana", "--to", "eva", "--what", "Refund", "--due", "3d"), {"ana", "mia"}),
     "the owner": (lambda c: c.ctl("assign", 1, "--by", "joe", "--to", "eva"), {"ana", "joe", "mia"}),
     "the manager": (lambda c: leader(c, "manager"), {"joe", "mia"}),

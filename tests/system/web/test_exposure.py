@@ -39,7 +39,7 @@ ACTING = ("Full", "Partial")
 # Ana is at work here; replies/test_cover.py tests her substitute.
 ROLES = {"Rep": "ana", "The owner's substitute, while covering": "", "The owner's manager or director": "joe ines",
          "A manager's delegate, during the absence": "eva",
-         "Managers further up": "vera", "The catch-all owner": "cara", "Whoever has a referred task": "finn",
+         "Managers further up": "vera", "The catch-all owner": "cara", "Whoever has [other work](open-work.md) in a case, such as a referred task": "finn",
          "The manager of that person": "mia", "People in a route's `inform`": "ivo", "`operators`": "otto", "`reports.case_readers`": "carl",
          "`reports.feedback_readers`": "pam", "`reports.readers`": "rita", "`digest.readers`": "fay", "An improvement's owner": "ian",
          "Other staff": "ben cleo dan"}
@@ -264,7 +264,12 @@ def test_each_role_changes_what_the_manual_says(env: Env) -> None:
         edits_improvements = who in ("rita", "ian")
         posts = [(url, client.request(url, fields)[2]) for url, fields in forms
                  if access not in ACTING and not (edits_improvements and "/improvements/" in url)]
-        assert not differences(who, posts, marks, set()) and company.state() == before, who
+        after = company.state()
+        if who == "ben":        # His forms for the case that he had become reports to its owner.
+            reports = after[0][1][len(before[0][1]):]
+            assert reports and {(event["kind"], event["by"]) for event in reports} == {("note", "ben")}
+            before[0][1].extend(reports)
+        assert not differences(who, posts, marks, set()) and after == before, who
     for name, (access, limits) in TOKENS.items():
         actions = [(f"cases/{number}/acts", {"act": action, "by": limits.get("person", "ana")} | arguments)
                    for number in (1, 2) for action, arguments in ACTIONS.items()]

@@ -18,11 +18,14 @@ def assert_has_no_rights(office: Office, mail: EmailMessage, who: str) -> None:
     before = office.case()
     page = Page(link(mail))
     assert "assigned to Ana Lima" in page.text and "Marta" not in page.text and MARTA not in page.body
-    for fields in ([("result", "lost")], [("result", "not-mine"), ("to", who)], [("result", "reopen"), ("reopen-note", "Why not")]):
+    for fields in ([("result", "not-mine"), ("to", who)], [("result", "reopen"), ("reopen-note", "Why not")]):
         assert Page(page.url, fields).status == 409
     office.reply(mail, "Close as lost")
     assert office.case()["sequence"] == before["sequence"]
     assert "Marta" not in office.page(who).text
+    reported = Page(page.url, [("result", "lost")])
+    assert "Not saved: the case was not closed" in reported.text and "Marta" not in reported.text
+    assert office.acts(who)[-1] == ("note", "Suggested outcome: lost") and office.case()["sequence"] == before["sequence"] + 1
 
 
 def contacted(env: Env) -> Office:
@@ -53,7 +56,7 @@ def test_a_substitutes_rights_end_when_the_owner_returns(env: Env, work: str) ->
     assert_has_no_rights(office, mail, "ben")
 
     office.reply(mail, "I spoke to them. She is happy now.")
-    assert office.acts("ben") == [("note", "I spoke to them. She is happy now.")]
+    assert office.acts("ben")[1:] == [("note", "I spoke to them. She is happy now.")]
 
 
 @pytest.mark.parametrize("end", [("kept", 1, "--by", "cleo"), ("decline", 1, "--by", "cleo", "--note", "No"), ("undo", 1, "--by", "ana")])

@@ -99,7 +99,7 @@ def calls(env: Env) -> set[str]:
     room.follow("help-told", "Still to call: Hal", "Hal", "ana", "attempt", result="no-answer")
     room.follow("help-needed", "Can you help Ana Lima contact Hugo", "Hugo", "joe", "assign", result="not-mine", to="ben")
     room.wait(20)
-    room.follow("window-missed", "Escalation: no attempt to call Wim", "Wim", "joe", "contact", result="spoke")
+    room.follow("window-missed", "Escalation: call to Wim", "Wim", "joe", "contact", result="spoke")
     room.follow("too-old", "Late", "Late", "ana", "contact", result="spoke")
     room.act("contact", "Rex")
     room.ctl("away", "ana", "--until", "5d", "--delegate", "cleo")

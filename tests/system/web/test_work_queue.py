@@ -10,6 +10,7 @@ import pytest
 from harness.company import Company, complaint, day
 from harness.core import Env, eventually
 from harness.forms import Page, request
+from intake.test_review import restart_later
 
 from web.test_access import company_with_tokens
 from web.test_page import case_token
@@ -210,3 +211,26 @@ def test_invalid_input_is_kept_and_its_field_is_named(env: Env) -> None:
     typed = [("result", "refer"), ("refer-to", "Nobody Known"), ("refer-what", "a refund"), ("refer-due", day(2))]
     assert 'href="#refer-to"' in request(page.url, typed)[2]
     assert [e["kind"] for e in company.ctl("case", 1)["events"] if e["kind"] not in ("flagged", "due")] == ["commit"]
+
+
+def test_after_a_missed_appointment_the_page_and_the_queue_name_the_same_times(env: Env) -> None:
+    company = Company(env)
+    company.files["policies.d/one-day.conf"] = {"policy.attempt": {"pause": "30 minutes"}}
+    company.start(complaint("Marta", "ana", hours_ago=23))
+    company.ctl("appointment", 1, "--by", "ana", "--at", "2 hours")
+
+    def pages() -> list[str]:
+        queue_page = company.page("ana")
+        return [queue_page.text, queue_page.follow("Marta").text]
+
+    def times(words: str) -> list[list[str]]:
+        return [re.findall(rf"{words} (\D*\d\d:\d\d)", text)[:1] for text in pages()]
+
+    restart_later(env, company.daemon, timedelta(hours=2, minutes=5))
+    company.ctl("attempt", 1, "--by", "ana")
+    in_queue, on_page = times("Try again")
+    assert in_queue == on_page != [] and times("[Oo]verdue since") == [[], []], pages()
+
+    restart_later(env, company.daemon, timedelta(hours=3))
+    in_queue, on_page = times("[Oo]verdue since")
+    assert in_queue == on_page != [], pages()

@@ -5,7 +5,9 @@
 #include "cases/conversation.h"
 #include "cases/events.h"
 #include "cases/mark.h"
+#include "cases/outcome_check.h"
 #include "cases/owners.h"
+#include "cases/transfer.h"
 #include "outbox/customer.h"
 #include "outbox/state.h"
 #include "store/cases.h"
@@ -264,13 +266,9 @@ static int resolve_claim(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 return 0; /* the table knows what to say */
         StepList tells = news(tx, s, act, MESSAGE_CLAIMED);
         steps_append(&tells, s->asked, tx->arena);
-        event_owner(event, owner);
-        subject_scene(tx, s, owner);
-        if (s->c.mode == MODE_LIVE) {
-                event_steps(event, ladder_retarget(&s->scene, &s->c, false, tx->arena));
+        if (s->c.mode == MODE_LIVE)
                 event->tells = tells;
-        }
-        return 0;
+        return transfer_plan(tx, s, &(CaseTransfer){ TRANSFER_CLAIM, owner }, event);
 }
 
 /* "Not mine" is for who has it; it ends with whoever has the catch-all. */
@@ -305,6 +303,13 @@ static int return_check(Txn *tx, const Subject *s, Party to, CaseEvent *event)
         return wall_is_set(event->notice_from) ? 0 : case_alert_state(tx, &s->c, &alert, &event->notice_from);
 }
 
+static TransferReason assignment_reason(const Act *act)
+{
+        if (!act->to.data)
+                return TRANSFER_NOT_MINE;
+        return act->is_bulk ? TRANSFER_BULK : TRANSFER_ASSIGNMENT;
+}
+
 static int resolve_assign(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
         Party owner = roster_party(&tx->config->roster, act->to, tx->now);
@@ -316,28 +321,20 @@ static int resolve_assign(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         const Staff staff = txn_staff(tx);
         if (act->to.data && staff_is_away(&staff, owner))
                 return act_reject(act, "to", PHRASE("this person is away; choose someone else"));
-        if (s->c.state == CASE_OPEN && (owner.group ? !group_has(owner.group, s->c.owner) : !act->to.data) &&
-            (r = owner_choose_member(tx, s, &owner, event)) < 0)
-                return r;
-        r = return_check(tx, s, owner, event);
+
+        CaseTransfer transfer = { assignment_reason(act), owner };
+        r = transfer_choose(tx, s, &transfer, event);
         if (r < 0)
                 return r;
-        s->note = party_name(owner);
-        event_owner(event, owner);
-        former_owner_notify(tx, s, event);
-        subject_scene(tx, s, owner);
-        if (s->c.mode == MODE_LIVE && s->c.state == CASE_OPEN) {
-                event_steps(event, ladder_hand_over(&s->scene, &s->c, tx->arena));
-        } else if (s->c.mode == MODE_LIVE && s->c.state == CASE_CONTACTED) {
-                const StepList heirs = ladder_tell_owner(&s->scene, MESSAGE_HANDED_OVER, tx->arena);
-                steps_append(&event->tells, steps_without(heirs, act->by), tx->arena);
-                if (act->is_bulk)
-                        follow_up_outcome(&s->scene, &s->c, tx->arena, event);
-        } else if (s->c.mode == MODE_UNIT) {
-                s->note = act->note;
-                event->tells = steps_without(ladder_tell_owner(&s->scene, MESSAGE_SHIFT, tx->arena), act->by);
+        if (event->cover.why == COVER_DAY_OFF) {
+                if (text_equal(event->owner, s->c.owner))
+                        return act_reject(act, "to", PHRASE("this person has a day off, and their delegate already has the case"));
+                act->warning = CASE_COVERED_WARNING;
         }
-        return 0;
+        r = return_check(tx, s, transfer.to, event);
+        if (r < 0)
+                return r;
+        return transfer_plan(tx, s, &transfer, event);
 }
 
 static int resolve_close(Txn *tx, Subject *s, Act *act, CaseEvent *event)
@@ -435,6 +432,8 @@ static int act_decide(Txn *tx, Subject *s, CaseEvent event, Act *act)
                 r = resolve_customer(tx, s, act, &event);
         else if (r >= 0 && act->is_mark)
                 r = resolve_mark(tx, s, act, &event);
+        else if (r >= 0 && act->checks > 0)
+                r = resolve_outcome_check(tx, s, act, &event);
         else if (r >= 0 && resolvers[event.kind])
                 r = resolvers[event.kind](tx, s, act, &event);
         if (r >= 0 && !act->reason)
@@ -443,7 +442,7 @@ static int act_decide(Txn *tx, Subject *s, CaseEvent event, Act *act)
                 r = appointment_change_warn(tx, s, act, &event);
         if (r >= 0 && !act->reason)
                 r = win_announce(tx, s, &event);
-        if (r >= 0 && !act->reason)
+        if (r >= 0 && !act->reason && act->checks == 0)
                 r = help_answer(tx, s, act, &event);
         if (r >= 0 && !act->reason)
                 outcome_delay_report(tx, s, &event);
@@ -457,7 +456,9 @@ static int act_decide(Txn *tx, Subject *s, CaseEvent event, Act *act)
         if (r >= 0 && act->reason && !act->record && event.kind != EVENT_AMEND)
                 r = settled_say(tx, &s->c, act);
         if (act->is_done && event.kind == EVENT_CORRECT)
-                r = correction_reopen(tx, s, &event, act);
+                r = correction_resume_call(tx, s, &before, &event, act);
+        if (act->is_done && event.kind == EVENT_UNDO) /* It may have brought back an item of somebody who has left. */
+                r = leavers_work_transfer(tx, &s->c);
         act->is_first_contact = !wall_is_set(before.first_contact_at) && wall_is_set(s->c.first_contact_at);
         if (act->is_first_contact)
                 act->contact_took = wall_since(s->c.first_contact_at, s->c.measure.asked_at);
@@ -486,6 +487,14 @@ static int reply_decide(Txn *tx, Subject *s, CaseEvent event, Act *act)
         return r;
 }
 
+/* Returns whom the recorded assignment or referral named. */
+static Text event_named_assignee(const CaseEvent *event)
+{
+        if (event->cover.why == COVER_DAY_OFF)
+                return event->cover.of;
+        return event->kind == EVENT_REFER ? event->keeper : event->owner;
+}
+
 /* Everything that the repetition states must agree with the recorded event. It may leave fields out. */
 static bool is_same_act(const Act *act, EventKind kind, const CaseEvent *known)
 {
@@ -498,7 +507,7 @@ static bool is_same_act(const Act *act, EventKind kind, const CaseEvent *known)
                 { act->reference, known->reference },
                 { act->credit, known->credit },
                 { act->cause, known->cause },
-                { act->to, known->kind == EVENT_REFER ? known->keeper : known->owner },
+                { act->to, event_named_assignee(known) },
         };
         for (size_t i = 0; i < COUNT_OF(pairs); i++)
                 if (pairs[i][0].len > 0 && !text_equal(pairs[i][0], pairs[i][1]))
@@ -571,8 +580,12 @@ static int time_look(const Txn *tx, const Subject *s, Act *act, CaseEvent *event
 
 static bool is_about_a_call(EventKind kind)
 {
-        return kind == EVENT_ATTEMPT || kind == EVENT_CONTACT || kind == EVENT_PLAN || kind == EVENT_APPOINTMENT ||
-               kind == EVENT_ESCALATE || kind == EVENT_CORRECT || kind >= EVENT_MESSAGE;
+        static const bool NEEDS_CUSTOMER[EVENT_KIND_MAX] = {
+                [EVENT_ATTEMPT] = true,  [EVENT_CONTACT] = true, [EVENT_PLAN] = true,        [EVENT_APPOINTMENT] = true,
+                [EVENT_ESCALATE] = true, [EVENT_CORRECT] = true, [EVENT_MESSAGE] = true,     [EVENT_UNDELIVERED] = true,
+                [EVENT_DISMISS] = true,  [EVENT_CANCEL] = true,  [EVENT_UNSUBSCRIBE] = true, [EVENT_UNBLOCK] = true,
+        };
+        return NEEDS_CUSTOMER[kind];
 }
 
 /* Submitting a selection twice is harmless, and reminders sent since it was made are no conflict. */
@@ -582,7 +595,8 @@ static int bulk_check(Txn *tx, const Case *c, Act *act)
                 EVENTS_MAX = 256
         };
         EventRow *events;
-        act->is_done = act->is_repeated = text_equal(c->owner, act->to);
+        const bool is_covered = c->cover.why == COVER_DAY_OFF && text_equal(c->cover.of, act->to);
+        act->is_done = act->is_repeated = text_equal(c->owner, act->to) || (is_covered && act->is_outdated);
         act->is_outdated &= !act->is_done;
         if (!act->is_outdated)
                 return 0;
@@ -634,6 +648,8 @@ static int act_perform(Txn *tx, Subject *s, Act *act, int (*decide)(Txn *, Subje
                 act->is_done = true;
                 return messages_undelivered_record(tx, s);
         }
+        if (act->from.data)
+                return work_reassign(tx, s, act);
         r = key_look(tx, &event, act);
         if (r < 0 || act->is_done || act->reason)
                 return r;

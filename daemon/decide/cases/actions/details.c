@@ -1,4 +1,5 @@
 /* details.c - handles corrections by staff of the customer's name, phone number or email address. */
+#include "case/call_progress.h"
 #include "cases/actions.h"
 #include "cases/events.h"
 #include "outbox/customer_address.h"
@@ -104,14 +105,42 @@ int resolve_correct(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                         : act_refuse(tx->batch, act, "a correction needs a phone number, email address or name");
 }
 
-int correction_reopen(Txn *tx, Subject *s, const CaseEvent *event, Act *act)
+/* The reminder is an event of its own, because a message of the correction itself would show the former details. */
+static int retry_remind(Txn *tx, Subject *s)
 {
-        if (!event->resets_attempts || !text_is(s->c.outcome, outcome_text(OUTCOME_UNREACHABLE)))
+        AlertState alert;
+        WallTime told_at;
+        const int r = case_alert_state(tx, &s->c, &alert, &told_at);
+        if (r < 0)
+                return r;
+
+        CaseEvent due = ladder_due(&s->scene, &s->c, alert, told_at, tx->arena);
+        ladder_remind_of_retry(&s->scene, &s->c, tx->arena, &due);
+        CaseOutcome outcome;
+        return case_apply(tx, s, &due, &outcome);
+}
+
+/* Returns whether a colleague's correction ends the owner's wait for the next attempt. */
+static bool correction_starts_retry(const Txn *tx, const Case *before, const CaseEvent *event)
+{
+        if (before->state != CASE_OPEN || before->mode != MODE_LIVE || text_equal(event->by, before->owner))
+                return false;
+        return wall_is_set(call_retry_starts_at(before)) && !follow_up_appointment(before->follow_ups, tx->now);
+}
+
+int correction_resume_call(Txn *tx, Subject *s, const Case *before, const CaseEvent *event, Act *act)
+{
+        if (!event->resets_attempts)
                 return 0;
-        act->has_reopened = true;
-        s->response = NULL; /* Reload the response, so that the alert has the new details. */
+        act->has_reopened = text_is(s->c.outcome, outcome_text(OUTCOME_UNREACHABLE));
+        if (!act->has_reopened && !correction_starts_retry(tx, before, event))
+                return 0;
+
+        s->response = NULL; /* Reload the response, so that the message has the new details. */
         const int r = subject_answer(tx, s);
-        return r < 0 ? r : case_reopen(tx, s, event->by, tx->now);
+        if (r < 0)
+                return r;
+        return act->has_reopened ? case_reopen(tx, s, event->by, tx->now) : retry_remind(tx, s);
 }
 
 bool correction_is_repeated(const Txn *tx, const Act *act, const CaseEvent *known)

@@ -3,10 +3,12 @@
 #include "case/delivery_key.h"
 #include "case/follow_up.h"
 #include "case/substitute.h"
+#include "case/work.h"
 #include "cases/actions.h"
 #include "store/events.h"
 #include "store/outbox.h"
 #include "text/phrase.h"
+#include "txn/history.h"
 
 /* Returns the ID of the person or group whom these notifications ask for help. */
 static Text helper_id(const LadderScene *scene, StepList tells)
@@ -56,41 +58,30 @@ int resolve_note(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         return 0;
 }
 
-/* Returns 1 if the request was sent to this person, 0 if not, or a negative errno. */
-static int help_request_was_sent_to(Txn *tx, const Case *c, const FollowUp *request, Text person)
-{
-        Delivery *rows;
-        const int count = store_deliveries(tx->store, &(DeliveryFilter){ .case_number = c->number }, tx->arena, &rows);
-        for (int i = 0; i < count; i++) {
-                const Delivery *row = &rows[i];
-                const bool is_of_request = delivery_is_help_request(row) && delivery_is_of_event(row, request->number);
-                if (is_of_request && text_equal(row->recipient, person) && !delivery_has_ended_unsent(row))
-                        return 1;
-        }
-        return MIN_OF(count, 0);
-}
-
 int help_may_answer(Txn *tx, const Case *c, const FollowUp *request, Text asker, Text person)
 {
-        const Staff staff = txn_staff(tx);
-        const Party named = roster_party(staff.roster, request->who, tx->now);
-        const Party helper = party_is_somebody(named) ? named : staff.catch_all;
         if (text_equal(person, asker))
                 return 0;
-        if (party_includes(helper, person) || roster_is_under(staff.roster, asker, person, tx->now))
+        const Staff staff = txn_staff(tx);
+        const Work work = work_of(c, request, &staff, tx->arena);
+        if (work_belongs_to(&work, person) || roster_is_under(staff.roster, asker, person, tx->now))
                 return 1;
-        if (party_includes(substitute_find(&staff, helper, COVERING_REQUESTS, asker, tx->arena).party, person))
-                return 1;
-        return help_request_was_sent_to(tx, c, request, person);
+        return history_help_was_asked_of(tx, c, request, person);
 }
 
-/* Returns 1 if the event answers the request for help, 0 if not, or a negative errno. Of the administrator's actions
- * only notes and reassignments count, because a system may record calls under that name. */
+/* Returns 1 if the event answers the request for help, 0 if not, or a negative errno. A reassignment does so only if
+ * it is by the helper or their substitute. Of the administrator's actions only notes count, because a system may
+ * record calls under that name. */
 static int event_answers_help_request(Txn *tx, const Case *c, const FollowUp *request, Text asker,
                                       const CaseEvent *event)
 {
         if (text_is(event->by, AUTHOR_ADMINISTRATOR))
-                return event->kind == EVENT_NOTE || event->kind == EVENT_ASSIGN;
+                return event->kind == EVENT_NOTE;
+        if (event->kind == EVENT_ASSIGN) {
+                const Staff staff = txn_staff(tx);
+                const Work work = work_of(c, request, &staff, tx->arena);
+                return !text_equal(event->by, asker) && work_belongs_to(&work, event->by);
+        }
         return help_may_answer(tx, c, request, asker, event->by);
 }
 

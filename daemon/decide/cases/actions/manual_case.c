@@ -220,6 +220,11 @@ static int request_restrict_to_comment_if_needed(Txn *tx, CaseRequest *request)
         if (complaint_author_may_act_on(request->complaint, &joined) && !would_mix_people(request->complaint, &view))
                 return 0;
 
+        /* Without its contact details, the complaint might be matched with the case of a colleague. */
+        Case *matched = arena_new_of(request->memory, Case);
+        *matched = joined;
+        request->matched = matched;
+
         Response *whole = request->response;
         request->complaint = complaint_copy_as_comment_only(request->complaint, &joined, tx->arena);
         request->response = response_build(tx, request, response_text(whole, FIELD_CUSTOMER), whole->place.offset);

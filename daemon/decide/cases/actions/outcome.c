@@ -1,7 +1,9 @@
 /* outcome.c - checks the outcome with which a case is closed, and later amendments of it. */
+#include "access/link.h"
 #include "case/follow_up.h"
 #include "case/resolution_history.h"
 #include "cases/actions.h"
+#include "cases/outcome_check.h"
 #include "outbox/customer.h"
 #include "store/events.h"
 #include "text/phrase.h"
@@ -133,5 +135,8 @@ int resolve_amend(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 text_is(c->outcome, outcome_text(event->outcome)) && keeps_amount && text_equal(c->cause, event->cause);
         act->is_done = act->is_repeated =
                 changes_nothing && text_trim(act->note).len == 0 && !case_outcome_is_questioned(c);
+        const Principal author = principal_at_work(tx->session, act->by, tx->now);
+        if (outcome_may_be_checked_by(&author, c)) /* Their correction needs no further check. */
+                event->checks = c->sequence + 1;
         return act->is_done ? 0 : outcome_check(tx, s, act, event);
 }

@@ -1,16 +1,18 @@
 #include "cases/outcome_check.h"
 
+#include "access/link.h"
 #include "case/delivery_key.h"
+#include "cases/actions.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
 #include "outbox/state.h"
 #include "stats/quantity.h"
 #include "store/outbox.h"
 #include "text/outside.h"
+#include "txn/history.h"
 
 enum {
-        NOTE_CHARACTERS = 300,
-        DELIVERIES_MAX = 512 /* how many of a case's newest deliveries are searched */
+        NOTE_CHARACTERS = 300
 };
 
 /* The case's state just before an action, derived from its events. */
@@ -100,6 +102,38 @@ const char *outcome_check_reason(const EventRow *newest, int count, int index)
         return before.outcome != OUTCOME_MAX && before.closings > 1 ? PHRASE("%who% reopened the case again.") : NULL;
 }
 
+bool outcome_is_checked(const EventRow *newest, int index)
+{
+        for (int i = 0; i <= index; i++)
+                if (newest[i].event.checks >= newest[index].sequence && !events_is_undone(newest, i))
+                        return true;
+        return false;
+}
+
+bool outcome_may_be_checked_by(const Principal *p, const Case *c)
+{
+        return p->person.data && !text_equal(p->person, c->owner) && principal_supervises(p, c->owner);
+}
+
+int resolve_outcome_check(Txn *tx, Subject *s, Act *act, CaseEvent *event)
+{
+        const Principal author = principal_at_work(tx->session, act->by, tx->now);
+        if (!outcome_may_be_checked_by(&author, &s->c))
+                return act_refuse(tx->batch, act, PHRASE("only the owner's managers can check the outcome"));
+        if (act->checks > s->c.sequence)
+                return act_refuse(tx->batch, act, "the case has no such event");
+
+        EventRow *newest;
+        const int count = store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &newest);
+        if (count < 0)
+                return count;
+        for (int i = 0; i < count; i++)
+                if (newest[i].sequence == act->checks) /* A second click changes nothing. */
+                        act->is_done = act->is_repeated = outcome_is_checked(newest, i);
+        event->checks = (int32_t)act->checks;
+        return 0;
+}
+
 /* Returns the sentence about the lost amount, with a leading space; absent if no amount was entered. */
 static Text lost_amount_text(const Txn *tx, const CaseEvent *event, const Language *language)
 {
@@ -156,36 +190,26 @@ static int managers_notify(Txn *tx, const Subject *s, const CaseEvent *event, co
         return readers_notify(tx, s, event, next, ladder_tell_above(&s->scene, message, tx->arena), reason);
 }
 
-static int case_deliveries_load(Txn *tx, const Case *c, Delivery **ret)
-{
-        return store_deliveries(tx->store, &(DeliveryFilter){ c->number, .limit = DELIVERIES_MAX }, tx->arena, ret);
-}
-
 static bool delivery_has_not_left(Txn *tx, const Delivery *row)
 {
         return row->state == DELIVERY_PENDING && !outbox_is_in_flight(tx, row->row);
 }
 
-/* Drops the unsent lines that ask the manager to check the event `sequence`. */
-static int checks_withdraw(Txn *tx, const Case *next, int32_t sequence, Text reason)
+/* Drops the unsent lines that ask the manager to check the events from `first` to `last`. */
+static int checks_withdraw(Txn *tx, const Case *next, int32_t first, int32_t last, Text reason)
 {
         Delivery *rows;
-        const int count = case_deliveries_load(tx, next, &rows);
-        int r = MIN_OF(count, 0);
-        for (Delivery *row = rows; row < rows + MAX_OF(count, 0) && r >= 0; row++)
-                if (row->message == MESSAGE_OUTCOME_CHECK && row->sequence == sequence &&
-                    delivery_has_not_left(tx, row))
-                        r = outbox_drop(tx, row, reason);
-        return r;
-}
-
-/* Returns whether the message has the title "Customer lost" because of the undone event, or of a later one. */
-static bool delivery_reports_undone_loss(const Txn *tx, const Delivery *row, const CaseEvent *undo)
-{
-        if (row->sequence < undo->undoes || row->changes.data || !txn_recipient(tx, row))
-                return false;
-        const bool shows_outcome = row->message == MESSAGE_CLOSED || row->message == MESSAGE_OUTCOME_QUESTIONED;
-        return row->message == MESSAGE_LOST || (shows_outcome && row->sequence == undo->undoes);
+        const int count = store_deliveries_pending(tx->store, next->number, tx->arena, &rows);
+        for (int i = 0; i < count; i++) {
+                Delivery *row = &rows[i];
+                const bool is_of_events = row->sequence >= first && row->sequence <= last;
+                if (row->message != MESSAGE_OUTCOME_CHECK || !is_of_events || !delivery_has_not_left(tx, row))
+                        continue;
+                const int r = outbox_drop(tx, row, reason);
+                if (r < 0)
+                        return r;
+        }
+        return MIN_OF(count, 0);
 }
 
 /* Returns whether the undo's own message reaches its reader now, and not with their next summary. */
@@ -203,13 +227,11 @@ static bool undo_message_is_immediate(const Txn *tx, const Subject *s, const Cas
 static int loss_withdraw(Txn *tx, const Subject *s, const CaseEvent *undo, const Case *next)
 {
         Delivery *rows;
-        const int count = case_deliveries_load(tx, next, &rows);
+        const int count = history_loss_reports_list(tx, next, undo->undoes, &rows);
         if (count < 0)
                 return count;
         StepList readers = { 0 };
         for (Delivery *row = rows; row < rows + count; row++) {
-                if (!delivery_reports_undone_loss(tx, row, undo) || delivery_has_ended_unsent(row))
-                        continue;
                 if (delivery_has_not_left(tx, row)) {
                         const int r = outbox_drop(tx, row, TEXT("the action was undone"));
                         if (r < 0)
@@ -229,7 +251,7 @@ static int loss_withdraw(Txn *tx, const Subject *s, const CaseEvent *undo, const
 
 static int undo_withdraw_notices(Txn *tx, const Subject *s, const CaseEvent *undo, const Case *next)
 {
-        const int r = checks_withdraw(tx, next, undo->undoes, TEXT("the action was undone"));
+        const int r = checks_withdraw(tx, next, undo->undoes, undo->undoes, TEXT("the action was undone"));
         const bool ends_loss = case_is_lost(&s->c) && !case_is_lost(next);
         return r < 0 || !ends_loss ? r : loss_withdraw(tx, s, undo, next);
 }
@@ -240,7 +262,8 @@ static int unmarked_reply_notices_withdraw(Txn *tx, const Case *next, const Even
         for (int i = 0; i < count; i++) {
                 if (!newest[i].event.leaves_unmarked)
                         continue;
-                const int r = checks_withdraw(tx, next, newest[i].sequence, TEXT("the customer has said yes or no"));
+                const int32_t sequence = newest[i].sequence;
+                const int r = checks_withdraw(tx, next, sequence, sequence, TEXT("the customer has said yes or no"));
                 if (r < 0)
                         return r;
         }
@@ -260,6 +283,12 @@ int outcome_check_notify(Txn *tx, const Subject *s, const CaseEvent *event, cons
                 return 0;
         if (event->kind == EVENT_UNDO)
                 return undo_withdraw_notices(tx, s, event, next);
+        if (event->checks > 0) {
+                const int32_t last = MIN_OF(event->checks, s->c.sequence);
+                const int r = checks_withdraw(tx, next, 1, last, TEXT("a manager has checked the outcome"));
+                if (r < 0)
+                        return r;
+        }
         EventRow *newest = NULL;
         const bool is_verdict = event_confirms_or_rejects(event) && case_claims_resolution(&s->c);
         const bool may_reverse_loss = event_closes_as_recovered(event) && next->epoch > 1;

@@ -139,10 +139,46 @@ int resolve_commit(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         return promise(tx, s, act, actor_or_owner(tx, s, act), event);
 }
 
+/* Returns who gets a task that is referred to `named`: they, or their delegate if a day off leaves them too little time.
+ * An absence needs no choice here, because a substitute acts on the task until the return. */
+static Party task_assignee_choose(Txn *tx, const Subject *s, const Act *act, Party named, CaseEvent *event)
+{
+        const Staff staff = txn_staff(tx);
+        if (text_equal(party_id(named), act->by) || staff_is_away(&staff, named))
+                return named;
+
+        LadderScene theirs = s->scene;
+        theirs.owner = named;
+        const Person *delegate = ladder_day_off_owner(&theirs, act->due);
+        if (delegate && !text_equal(delegate->id, act->by)) {
+                event->cover = (Cover){ COVER_DAY_OFF, party_id(named) };
+                return (Party){ delegate };
+        }
+        return named;
+}
+
+const char *referral_warning(const Roster *roster, const CaseEvent *event)
+{
+        if (event->cover.why == COVER_DAY_OFF)
+                return PHRASE("the person you chose has a day off, so the task has gone to their delegate");
+        const Party assignee = roster_party(roster, event->keeper, event->at);
+        if (!party_is_somebody(assignee) || text_equal(event->keeper, event->by))
+                return NULL;
+        if (!party_works_before(assignee, event->at, event->due_at))
+                return PHRASE("the person you chose is not at work before the task is due");
+        return NULL;
+}
+
 int resolve_refer(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
-        Party keeper = roster_party(&tx->config->roster, act->to, tx->now);
-        return party_is_somebody(keeper) ? promise(tx, s, act, keeper, event) : act_refuse_stranger(tx, act, act->to);
+        const Party named = roster_party(&tx->config->roster, act->to, tx->now);
+        if (!party_is_somebody(named))
+                return act_refuse_stranger(tx, act, act->to);
+        const int r = promise(tx, s, act, task_assignee_choose(tx, s, act, named, event), event);
+        if (r < 0 || act->reason)
+                return r;
+        act->warning = referral_warning(&tx->config->roster, event);
+        return 0;
 }
 
 /* The one that is meant; NULL: refused. */
@@ -215,7 +251,7 @@ int resolve_reschedule(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         const FollowUp *f = commitment_take(tx, s, act, event);
         if (!f || !due_is_ahead(tx, act, event))
                 return 0;
-        follow_up_reschedule(&s->scene, f, tx->arena, event);
+        follow_up_reschedule(&s->scene, &s->c, f, tx->arena, event);
         subject_say(s, PHRASE("Rescheduled by %who%, now due %when%: %what%"), act->by, with_reason(tx, f, act));
         s->when = act->due;
         return 0;

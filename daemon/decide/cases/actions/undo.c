@@ -9,11 +9,13 @@
 #include "case/delivery_key.h"
 #include "case/resolution_history.h"
 #include "case/substitute.h"
+#include "case/work.h"
 #include "cases/actions.h"
 #include "cases/events.h"
 #include "cases/mark.h"
 #include "cases/owners.h"
 #include "cases/stranded.h"
+#include "cases/transfer.h"
 #include "outbox/state.h"
 #include "store/events.h"
 #include "store/outbox.h"
@@ -219,25 +221,41 @@ static bool ladder_has_moved(const Past *p, int32_t undone)
         return false;
 }
 
-/* Who has the case then; somebody who has left meanwhile is followed at once. */
-static Party owner_then(Txn *tx, Subject *s, const Case *back, CaseEvent *event)
-{
-        return owner_cover(tx,
-                           owner_is_gone(tx, back->owner) ? owner_successor(tx, s)
-                                                          : roster_party(&tx->config->roster, back->owner, tx->now),
-                           event);
-}
-
-static int ladder_resume(Txn *tx, Subject *s, const Past *p, const Messages *m, const Case *before, CaseEvent *event)
+/* Chooses who has an open case after the undo. An absent owner keeps it if it waits for their return. */
+static int restored_owner_choose(Txn *tx, Subject *s, CaseTransfer *transfer, CaseEvent *event)
 {
         const Case *back = event->back;
         event->cover = back->cover;
-        Party owner = roster_party(&tx->config->roster, back->owner, tx->now);
-        if (!party_is_somebody(owner) || !case_waits_for_absent_owner(back, s->scene.absences, tx->now))
-                owner = owner_then(tx, s, back, event);
+        if (party_is_somebody(transfer->to) && case_waits_for_absent_owner(back, s->scene.absences, tx->now))
+                return 0;
+        transfer->to = owner_or_successor(tx, s, back->owner);
+        return transfer_choose(tx, s, transfer, event);
+}
+
+/* Returns the time until which a planned call has snoozed the owner's reminders; unset if none has. A second plan does
+ * not snooze them further, so the limit is the time that the first reminder has in the case. */
+static WallTime reminders_snoozed_until(const Case *c)
+{
+        WallTime until = WALL_NONE;
+        for (size_t i = 0; i < c->follow_ups.count; i++)
+                if (work_kind_of(c, &c->follow_ups.items[i]) == WORK_PLANNED_CALL)
+                        until = wall_earlier(c->follow_ups.items[i].due_at, c->window_ends_at);
+        for (size_t i = 0; i < c->steps.count && wall_is_set(until); i++)
+                if (c->steps.items[i].message == MESSAGE_REMINDER)
+                        until = wall_earlier(until, c->steps.items[i].due_at);
+        return until;
+}
+
+static int ladder_resume(Txn *tx, Subject *s, const Past *p, const Messages *m, const Case *before, CaseTransfer *transfer,
+                         CaseEvent *event)
+{
+        const Case *back = event->back;
         AlertState alert;
         Text had = s->c.owner;
-        int r = case_alert_state(tx, before, &alert, &event->told_at);
+        int r = restored_owner_choose(tx, s, transfer, event);
+        if (r < 0)
+                return r;
+        r = case_alert_state(tx, before, &alert, &event->told_at);
         if (r < 0)
                 return r;
         if (back->mode != MODE_LIVE)
@@ -246,11 +264,14 @@ static int ladder_resume(Txn *tx, Subject *s, const Past *p, const Messages *m, 
         waiting.paused_until = back->paused_until;
         steps_append(&waiting.steps, steps_stopped(m, waiting.epoch, past_event(p, event->undoes)->at, tx->arena),
                      tx->arena);
-        subject_scene(tx, s, owner);
+        subject_scene(tx, s, transfer->to);
         s->scene.submitted_at = back->submitted_at;
         s->scene.window_ends_at = back->window_ends_at;
         StepList steps = waiting.steps.count > 0 ? ladder_retarget(&s->scene, &waiting, true, tx->arena)
                                                  : ladder_plan(&s->scene, tx->arena);
+        const WallTime snoozed_until = reminders_snoozed_until(back);
+        if (wall_before(tx->now, snoozed_until) && text_equal(event->owner, back->owner))
+                steps = ladder_hold_reminders(&s->scene, &(Case){ .steps = steps }, snoozed_until, tx->arena);
         bool knows =
                 alert == ALERT_ACCEPTED && text_equal(event->owner, before->owner) && text_equal(event->owner, had);
         if (past_event(p, event->undoes)->kind == EVENT_ASSIGN && text_equal(event->owner, before->owner))
@@ -294,7 +315,11 @@ static int unsent_drop(Txn *tx, const Messages *m, int32_t sequence)
 /* No part of the ladder: only those hear of it who were told because of it. */
 static bool is_beside_ladder(const CaseEvent *undone)
 {
-        return undone->kind >= EVENT_PLAN;
+        static const bool AFFECTS_LADDER[EVENT_KIND_MAX] = {
+                [EVENT_ATTEMPT] = true, [EVENT_CONTACT] = true, [EVENT_CLAIM] = true,
+                [EVENT_ASSIGN] = true,  [EVENT_CLOSE] = true,   [EVENT_REOPEN] = true,
+        };
+        return !AFFECTS_LADDER[undone->kind];
 }
 
 static Message message_of_undo(const CaseEvent *undone, const Case *back)
@@ -302,9 +327,7 @@ static Message message_of_undo(const CaseEvent *undone, const Case *back)
         if (undone->is_mark || undone->kind == EVENT_CANCEL)
                 return MESSAGE_NOTE;
         if (is_beside_ladder(undone) && undone->kind != EVENT_AMEND)
-                return undone->kind == EVENT_ESCALATE ? MESSAGE_CLAIMED
-                       : undone->kind == EVENT_NOTE   ? MESSAGE_NOTE
-                                                      : MESSAGE_COMMITMENT_SETTLED;
+                return undone->kind == EVENT_NOTE ? MESSAGE_NOTE : MESSAGE_COMMITMENT_SETTLED;
         return back->state == CASE_OPEN        ? MESSAGE_REOPENED
                : back->state == CASE_CONTACTED ? MESSAGE_CONTACTED
                                                : MESSAGE_CLOSED;
@@ -315,6 +338,8 @@ static Message message_of_undo(const CaseEvent *undone, const Case *back)
 static StepList tells_of_undo(Txn *tx, const Subject *s, const Messages *m, const Act *act, const CaseEvent *event,
                               const CaseEvent *undone)
 {
+        if (undone->kind == EVENT_ESCALATE)
+                return (StepList){ 0 }; /* See help_end.c. */
         const FollowUp *appointment = follow_up_appointment(event->back->follow_ups, tx->now);
         if (undone->kind == EVENT_CANCEL && (!appointment || appointment->due_at.us != undone->due_at.us))
                 return (StepList){ 0 }; /* it has passed, or was replaced since */
@@ -359,11 +384,11 @@ static void undo_say(Subject *s, const Act *act, const CaseEvent *undone, const 
         else if (undone->is_mark)
                 subject_say(s, PHRASE("%who% recorded the customer's answer by mistake and has removed it. The case is closed again."),
                             act->by, TEXT_NONE);
-        else if (undone->kind != EVENT_ESCALATE && undone->kind != EVENT_AMEND && is_beside_ladder(undone))
+        else if (undone->kind != EVENT_AMEND && is_beside_ladder(undone))
                 subject_say(s, PHRASE("Undone by %who%: %what%"), act->by, undone->note);
-        else if (undone->kind != EVENT_ESCALATE && back->state != CASE_OPEN)
+        else if (back->state != CASE_OPEN)
                 s->note = back->state == CASE_CLOSED ? back->outcome : TEXT_NONE;
-        else if (undone->kind == EVENT_ESCALATE || undone->kind == EVENT_CLAIM || undone->kind == EVENT_ASSIGN)
+        else if (undone->kind == EVENT_CLAIM || undone->kind == EVENT_ASSIGN)
                 s->note = party_name(s->scene.owner);
         else
                 subject_say(s,
@@ -428,10 +453,12 @@ int resolve_undo(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         follow_ups_restore(s->c.follow_ups, back->follow_ups, tx->arena, event);
         event->owner = back->owner;
         event->owner_is_group = back->owner_is_group;
+        const Party owner = roster_party(&tx->config->roster, back->owner, tx->now);
+        CaseTransfer transfer = { undone->kind == EVENT_ASSIGN ? TRANSFER_UNDO_OF_ASSIGNMENT : TRANSFER_UNDO, owner };
         if (back->state == CASE_OPEN)
                 event->resolve_by_policy = resolution_due_time_to_restore(&s->c, back);
         if (back->state == CASE_OPEN)
-                r = ladder_resume(tx, s, &past, &m, &before, event);
+                r = ladder_resume(tx, s, &past, &m, &before, &transfer, event);
         else if (undone->is_mark)
                 r = unsent_drop(tx, &m, event->undoes);
         if (r < 0 || back->mode != MODE_LIVE)
@@ -440,10 +467,8 @@ int resolve_undo(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 event->tells = back->state == CASE_CONTACTED ? tells_of_return(tx, s, &m, act, event) : (StepList){ 0 };
         else if (is_beside_ladder(undone) || back->state == CASE_OPEN || was_open)
                 event->tells = tells_of_undo(tx, s, &m, act, event, undone);
-        former_owner_notify(tx, s, event);
         undo_say(s, act, undone, back);
-        r = undone->kind == EVENT_ASSIGN ? follow_ups_hand_over(tx, s, event) : 0;
-        const Party owner = roster_party(&tx->config->roster, back->owner, tx->now);
+        r = transfer_plan(tx, s, &transfer, event);
         if (back->state == CASE_CONTACTED && party_is_somebody(owner))
                 subject_scene(tx, s, owner); /* The resolution deadline counts in the hours of whoever has the case again. */
         return r;
@@ -465,22 +490,18 @@ int resolve_reopen(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 
 int reopening_resolve(Txn *tx, Subject *s, WallTime asked_at, CaseEvent *event)
 {
-        Party owner = owner_then(tx, s, &s->c, event);
+        CaseTransfer transfer = { TRANSFER_REOPENING, owner_or_successor(tx, s, s->c.owner) };
         event->mode = s->c.mode == MODE_TOO_OLD ? MODE_LIVE : s->c.mode;
         event->submitted_at = asked_at;
-        const bool is_new_group = owner.group && !text_equal(owner.group->id, s->c.owner);
-        const int r = is_new_group ? owner_choose_member(tx, s, &owner, event) : 0;
+        const int r = transfer_choose(tx, s, &transfer, event);
         if (r < 0)
                 return r;
-        if (event->mode == MODE_LIVE)
-                owner = owner_cover_day_off(tx, s, owner, event);
-        subject_scene(tx, s, owner);
+        subject_scene(tx, s, transfer.to);
         event_start_escalation(tx, s, event->mode, asked_at, event);
         if (event->mode != MODE_LIVE)
                 return 0;
         owner_alert_leave_out(&event->steps);
         event->tells = (event->kind == EVENT_REJECT ? ladder_alert_owner : ladder_tell_owner)(&s->scene, MESSAGE_REOPENED, tx->arena);
         event->alert = event->tells.count > 0 ? ALERT_PENDING : ALERT_NONE;
-        former_owner_notify(tx, s, event);
-        return 0;
+        return transfer_plan(tx, s, &transfer, event);
 }

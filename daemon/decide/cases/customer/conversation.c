@@ -15,6 +15,7 @@
 #include "text/grapheme.h"
 #include "text/outside.h"
 #include "text/phrase.h"
+#include "txn/history.h"
 
 enum {
         QUOTED_CHARACTERS = 200,
@@ -81,23 +82,21 @@ void subject_use_successor_if_owner_left(Txn *tx, Subject *s)
 
 void reply_deadline_start(Txn *tx, Subject *s, int32_t number, WallTime written_at, CaseEvent *event)
 {
-        const Staff staff = txn_staff(tx);
         subject_use_successor_if_owner_left(tx, s);
         const FollowUp *waiting = follow_up_last(s->c.follow_ups, FOLLOW_UP_REPLY);
         if ((waiting && waiting->number <= number) || case_mode_tells_nobody(s->c.mode))
                 return;
         if (waiting)
                 follow_up_end(waiting, tx->arena, event);
-        FollowUp f = reply_follow_up_new(&s->scene, &s->c, number, written_at);
-        const Party stand_in =
-                substitute_find(&staff, s->scene.owner, COVERING_CURRENT_WORK, TEXT_NONE, tx->arena).party;
-        LadderScene covered = s->scene;
-        covered.owner = (Party){ ladder_day_off_owner(&s->scene, f.due_at) };
-        if (party_is_somebody(stand_in))
-                f.who = party_id(stand_in);
-        else if (covered.owner.person) /* The reminder follows the delegate's hours. */
-                f = reply_follow_up_new(&covered, &s->c, number, written_at);
-        follow_up_add(event, f, tx->arena);
+
+        /* A delegate who covers a day off becomes the assignee, because no notice tells the owner of it afterwards.
+         * During an absence the reply stays the owner's, and the substitute acts on it. */
+        LadderScene scene = s->scene;
+        const Staff staff = txn_staff(tx);
+        const Person *delegate = ladder_day_off_owner(&scene, ladder_deadline(&scene, written_at));
+        if (delegate && !staff_is_away(&staff, scene.owner))
+                scene.owner = (Party){ delegate };
+        follow_up_add(event, reply_follow_up_new(&scene, &s->c, number, written_at), tx->arena);
 }
 
 /* When an appointment is cancelled, the messages that it alone had answered await a reply again, with a new
@@ -224,21 +223,13 @@ int resolve_dismiss(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 
 /* Returns 1 if the customer could have read this message from staff before replying, 0 if not, or a negative errno.
  * Their page shows a message at once, but a reply by mail requires that their server had accepted it. */
-static int message_could_be_read(Txn *tx, const Act *reply, const EventRow *message)
+static int message_could_be_read(Txn *tx, const Case *c, const Act *reply, const EventRow *message)
 {
         if (!text_is(reply->channel, CHANNEL_EMAIL))
                 return 1;
-        Delivery *rows;
-        const DeliveryFilter filter = { .case_number = message->case_number };
-        const int count = store_deliveries(tx->store, &filter, tx->arena, &rows);
         /* An acceptance is recorded a little after it happens. */
         const WallTime latest = wall_is_set(reply->told_at) ? wall_add(reply->told_at, SPAN_MINUTE) : WALL_NEVER;
-        for (int i = 0; i < count; i++) {
-                const Delivery *row = &rows[i];
-                if (row->message == MESSAGE_CUSTOMER_MESSAGE && delivery_staff_message_event(row) == message->sequence)
-                        return row->state == DELIVERY_ACCEPTED && wall_before(row->ended_at, latest);
-        }
-        return MIN_OF(count, 0);
+        return history_customer_had_message(tx, c, message->sequence, latest);
 }
 
 /* Returns whether the customer has personally written a message. A suggested time does not count, because the customer
@@ -268,7 +259,7 @@ int replied_message_find(Txn *tx, const Subject *s, const Act *act, const CaseEv
                         wall_is_set(act->told_at) && wall_before(wall_add(act->told_at, SPAN_SECOND), e->at);
                 if (e->kind != EVENT_MESSAGE || is_later || is_reported_undelivered(newest, i))
                         continue;
-                const int r = message_could_be_read(tx, act, &newest[i]);
+                const int r = message_could_be_read(tx, &s->c, act, &newest[i]);
                 if (r > 0)
                         *ret = e;
                 if (r != 0)

@@ -2,32 +2,34 @@
  * no to "Is it resolved?", or a message. */
 #include <errno.h>
 
+#include "case/delivery_key.h"
 #include "cases/actions.h"
 #include "cases/conversation.h"
 #include "cases/events.h"
+#include "note_hold.h"
 #include "outbox/outbox.h"
 #include "rules/threat.h"
 #include "store/cases.h"
 #include "store/events.h"
 #include "text/outside.h"
+#include "txn/colleagues.h"
 #include "txn/situation.h"
 
 enum {
-        /* Only so many unanswered messages notify the owner, so that nobody can flood them. Reminders continue. */
-        NOTIFIED_MAX = 3,
+        /* So many messages in a row notify the owner singly. Further ones are grouped, so that nobody can flood them. */
+        UNGROUPED_MAX = 3,
         UNANSWERED_MAX = 50,        /* Further unanswered messages are refused. */
         AUTOMATIC_EVENTS_MAX = 200, /* A case with this many events refuses automatic mail. */
 };
 
 static const Span WISH_AHEAD_MAX = { 90 * INT64_C(86400) * 1000000 };
 
-/* Returns the steps that notify the owner of a customer's message. Occurrence 1 marks the note as the customer's:
- * see delivery_is_customer_note(). */
+/* Returns the steps that notify the owner of a customer's message. */
 static StepList owner_note_steps(Txn *tx, const Subject *s)
 {
         const StepList tells = ladder_alert_owner(&s->scene, MESSAGE_NOTE, tx->arena);
         for (size_t i = 0; i < tells.count; i++)
-                tells.items[i].occurrence = 1;
+                tells.items[i].occurrence = OCCURRENCE_CUSTOMER_NOTE;
         return tells;
 }
 
@@ -52,14 +54,21 @@ static bool goes_to_team_channel(const Txn *tx, Text recipient, Message kind)
         return channel && channel->is_team;
 }
 
-/* Adds the notification of a message only for recipients on a team channel. NOTIFIED_MAX does not apply to them: a
- * team link shows only what the channel was sent, so nobody could read the message otherwise. */
-static void team_channel_note_steps_add(Txn *tx, const Subject *s, CaseEvent *event)
+/* Turns the event's notes into grouped ones, which replace any that still waits. An urgent one is not held. A team
+ * channel gets each message singly: its link shows only what the channel was sent. */
+static int notes_group(Txn *tx, const Subject *s, bool is_urgent, CaseEvent *event)
 {
-        const StepList notes = owner_note_steps(tx, s);
-        for (size_t i = 0; i < notes.count; i++)
-                if (goes_to_team_channel(tx, notes.items[i].recipient, MESSAGE_NOTE))
-                        steps_append(&event->tells, (StepList){ &notes.items[i], 1 }, tx->arena);
+        WallTime until = tx->now;
+        const int r = is_urgent ? 0 : note_hold_find(tx, s->c.number, &until);
+        if (r < 0)
+                return r;
+        for (Step *note = event->tells.items; note < event->tells.items + event->tells.count; note++) {
+                if (goes_to_team_channel(tx, note->recipient, MESSAGE_NOTE))
+                        continue;
+                note->occurrence = OCCURRENCE_GROUPED_NOTE;
+                note->due_at = note_hold_fit_to_hours(tx, s->policy, note, until);
+        }
+        return 0;
 }
 
 /* Adds a private notification with the customer's words for each recipient whose alert goes to a team channel, which
@@ -104,9 +113,9 @@ static int rejection_join_unclosed_case(Txn *tx, const Subject *s, Text words, C
         Subject other;
         if (!s->c.customer.data || !s->policy->joins)
                 return 0;
-        int r = store_case_not_closed_of_customer(tx->store, s->c.source, s->c.customer, tx->arena, &found);
-        if (r < 0)
-                return r == -ENOENT ? 0 : r;
+        int r = case_find_unclosed_of_person(tx, s->c.source, s->c.customer, s->response, &found);
+        if (r <= 0)
+                return r;
         if (found.mode != MODE_LIVE)
                 return 0;
         r = subject_load(tx, found.number, true, &other);
@@ -154,9 +163,8 @@ static int automatic_mail_prepare(Txn *tx, Subject *s, Act *act, const EventRow 
                 in_a_row++;
         subject_say(s, PHRASE("This email from the customer may be an automatic reply: %what%"), TEXT_NONE,
                     outside_words(tx->arena, text_trim(act->note), NOTE_QUOTE_CHARACTERS));
-        if (in_a_row < NOTIFIED_MAX)
-                event->tells = ladder_tell_owner(&s->scene, MESSAGE_NOTE, tx->arena);
-        return 0;
+        event->tells = ladder_tell_owner(&s->scene, MESSAGE_NOTE, tx->arena);
+        return in_a_row < UNGROUPED_MAX ? 0 : notes_group(tx, s, false, event);
 }
 
 static bool is_first_confirmation(const Case *c, const Act *act)
@@ -179,9 +187,9 @@ static int confirmation_prepare(Txn *tx, Subject *s, Act *act, const EventRow *n
         event->answers = events_await_mark(&s->c, newest, count) && !unanswered_threat(newest, count, tx->arena).data;
         if (has_words)
                 subject_use_successor_if_owner_left(tx, s);
-        if (earlier < NOTIFIED_MAX && (has_words || !owner_is_gone(tx, s->c.owner)))
+        if (has_words || !owner_is_gone(tx, s->c.owner))
                 event->tells = ladder_tell_owner(&s->scene, MESSAGE_NOTE, tx->arena);
-        return 0;
+        return earlier < UNGROUPED_MAX ? 0 : notes_group(tx, s, false, event);
 }
 
 /* Prepares the event for a message that staff must answer by a deadline. The customer's first "resolved" is accepted
@@ -202,11 +210,14 @@ static int message_needing_reply_prepare(Txn *tx, Subject *s, Act *act, const Ev
                         s,
                         PHRASE("The customer has sent %what% messages and cannot send any more until someone replies."),
                         TEXT_NONE, arena_textf(tx->arena, "%d", (int)UNANSWERED_MAX));
-        if (unanswered < NOTIFIED_MAX || is_last || is_first_confirmation(&s->c, act))
-                event->tells = owner_note_steps(tx, s);
-        else
-                team_channel_note_steps_add(tx, s, event);
-        return 0;
+        event->tells = owner_note_steps(tx, s);
+
+        /* Only a note that quotes the customer can carry the messages that wait. */
+        const bool has_quotation = !is_last && text_trim(act->note).len > 0;
+        if (unanswered < UNGROUPED_MAX || !has_quotation)
+                return 0;
+        const bool is_urgent = wall_is_set(act->due) || is_first_confirmation(&s->c, act);
+        return notes_group(tx, s, is_urgent, event);
 }
 
 /* Prepares the event for any action by the customer except a "not resolved". A "resolved" and an automatic mail need

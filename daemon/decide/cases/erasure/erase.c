@@ -12,6 +12,7 @@
 #include "store/id.h"
 #include "store/responses.h"
 #include "store/retention.h"
+#include "store/reviews.h"
 #include "text/mask.h"
 #include "txn/contact_details.h"
 
@@ -97,8 +98,12 @@ static int response_erase(const Txn *tx, ResponseRow row, Erasure erasure)
         row.fields = fields_left(tx, &row, erasure);
         row.trail = text_from(TRAILS[erasure]);
         if (erasure == ERASURE_PERSON) {
+                /* An earlier page of the response may be on the review list, under a guest ID. */
+                const int r = store_review_remove(tx->store, row.source, row.id);
+                if (r < 0)
+                        return r;
                 row.id = id_mark(session_reply_key(tx->session), row.source, row.id, tx->arena);
-                row.traceparent = TEXT_NONE;
+                row.traceparent = row.versions = TEXT_NONE;
         }
         return store_response_erase(tx->store, &row);
 }
@@ -179,7 +184,7 @@ static int event_erase(const Txn *tx, Erasing *e, const Case *c, EventRow *row)
         if (has_note)
                 event->note = TEXT(WORDS_ERASED);
         for (size_t i = 0; i < event->follow_ups.count; i++) /* copies of notes */
-                if (event->follow_ups.items[i].kind == FOLLOW_UP_COMMITMENT)
+                if (event->follow_ups.items[i].what.len > 0)
                         event->follow_ups.items[i].what = TEXT(WORDS_ERASED);
         return store_event_rewrite(tx->store, row);
 }

@@ -7,6 +7,7 @@
 #include "classify/stored_schema.h"
 #include "cluster/cluster.h"
 #include "format/record_file.h"
+#include "rules/guest.h"
 #include "store/cases.h"
 #include "store/id.h"
 #include "store/responses.h"
@@ -230,6 +231,86 @@ int erasure_find_letters(Session *session, ErasureIds ids, Arena *arena, FoundLe
         return r;
 }
 
+/* ---- whose a stored webhook is ---------------------------------------------------------------------------------- */
+
+static DeadLetterRow webhook_as_letter(const StoredWebhook *row)
+{
+        return (DeadLetterRow){ .place = { .topic = row->topic }, .reason = TEXT(""), .value = row->value };
+}
+
+static bool webhook_has_several_responses(const Txn *tx, const StoredWebhook *row)
+{
+        const Source *source = config_source_of(tx->config, row->topic);
+        return source && source->format && source->format->split;
+}
+
+/* A customer who has no case yet can only be named by what is in the webhook, which may be their address. */
+static bool webhook_has_address(const Txn *tx, const StoredWebhook *row, ErasureIds ids)
+{
+        const Source *source = config_source_of(tx->config, row->topic);
+        const Place place = { .topic = row->topic, .record_time = row->received_at };
+        const JsonValue *root;
+        Response response;
+        if (!source || json_read_in(tx->arena, row->value, &root) != JSON_FAULT_NONE)
+                return false;
+        if (response_read(source, &tx->config->fields, root, &place, tx->arena, &response))
+                return false;
+        const Text address = response_text(&response, FIELD_EMAIL);
+        for (size_t i = 0; address.data && i < ids.count; i++)
+                if (customer_equal(address, ids.items[i]))
+                        return true;
+        return false;
+}
+
+static int webhook_match(const Txn *tx, const StoredWebhook *row, ErasureIds ids, Arena *arena, FoundWebhooks *found)
+{
+        if (webhook_has_several_responses(tx, row))
+                return 0;
+        FoundLetters match = { 0 };
+        const int r = letter_look(tx, webhook_as_letter(row), ids, tx->arena, &match);
+        if (r < 0)
+                return r;
+        const bool is_theirs = (match.count > 0 && match.items[0].is_theirs) || webhook_has_address(tx, row, ids);
+        if (match.count == 0 && !is_theirs)
+                return 0;
+
+        const StoredWebhook copy = { .row = row->row,
+                                     .topic = arena_text(arena, row->topic),
+                                     .received_at = row->received_at,
+                                     .value = is_theirs ? arena_text(arena, row->value) : TEXT_NONE };
+        found->items = arena_grow(arena, found->items, found->count, &found->capacity, sizeof(FoundWebhook));
+        found->items[found->count++] = (FoundWebhook){ copy, is_theirs };
+        return 0;
+}
+
+int erasure_find_webhooks(Session *session, ErasureIds ids, Arena *arena, FoundWebhooks *ret)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 16);
+        const Txn tx = txn_new(session, scratch, WALL_NONE);
+        FoundWebhooks found = { 0 };
+        int count, r;
+        int64_t after = 0;
+        do {
+                StoredWebhook *rows;
+                arena_reset(scratch);
+                r = count = store_webhooks_after(tx.store, after, LETTERS_AT_ONCE, scratch, &rows);
+                for (int i = 0; i < count && r >= 0; after = rows[i++].row)
+                        r = webhook_match(&tx, &rows[i], ids, arena, &found);
+        } while (count > 0 && r >= 0);
+        if (r >= 0)
+                *ret = found;
+        return r;
+}
+
+static int webhooks_erase(const Txn *tx, ErasureIds ids)
+{
+        FoundWebhooks found = { 0 };
+        int r = erasure_find_webhooks(tx->session, ids, tx->arena, &found);
+        for (size_t i = 0; i < found.count && r >= 0; i++)
+                r = store_webhook_remove(tx->store, &found.items[i].row);
+        return r;
+}
+
 /* ---- the wish --------------------------------------------------------------------------------------------------- */
 
 int erasure_begin(Txn *tx, WallTime at)
@@ -263,6 +344,8 @@ int erasure_request(Session *session, ErasureIds ids, WallTime now, Arena *arena
                 r = erasure_find_letters(session, ids, arena, letters);
         for (size_t i = 0; i < letters->count && r >= 0; i++)
                 r = store_dead_letter_erase(session_store(session), letters->items[i].row.row);
+        if (r >= 0)
+                r = webhooks_erase(&tx, ids);
         for (size_t i = 0; i < ids.count && r >= 0; i++)
                 r = id_erase(&tx, ids.items[i], now);
         r = cluster_end(&tx, r);
@@ -294,7 +377,9 @@ int response_is_erased(const Txn *tx, Response *r)
         Text id = response_text(r, FIELD_CUSTOMER);
         if (!id.data)
                 id = id_text(id_of_case(r->submitted, r->source->name, r->id), uuid);
-        const WallTime since = wall_earlier(r->submitted, r->place.record_time);
+        /* A guest ID belongs to this one response, so a later record is only a copy of it. */
+        const bool has_guest_id = r->lacks_customer_id && text_starts(id, TEXT(GUEST_ID_PREFIX));
+        const WallTime since = has_guest_id ? WALL_NONE : wall_earlier(r->submitted, r->place.record_time);
         int found = is_forgotten(tx, id, since);
         if (found == 0 && !response_text(r, FIELD_CUSTOMER).data && response_text(r, FIELD_EMAIL).data)
                 found = is_forgotten(tx, response_text(r, FIELD_EMAIL), since);
@@ -372,6 +457,34 @@ static int letter_sweep(const Txn *tx, const DeadLetterRow *row)
         return r > 0 ? store_dead_letter_erase(tx->store, row->row) : r;
 }
 
+static int webhook_sweep(const Txn *tx, const StoredWebhook *row)
+{
+        if (webhook_has_several_responses(tx, row))
+                return 0;
+        const DeadLetterRow letter = webhook_as_letter(row);
+        Case about;
+        int r = letter_read(tx, &letter, &about);
+        if (r >= 0)
+                r = is_forgotten(tx, about.customer, row->received_at);
+        return r > 0 ? store_webhook_remove(tx->store, row) : r;
+}
+
+/* A restored backup may have webhooks of customers who were erased after it was made. */
+static int webhooks_sweep(const Txn *tx)
+{
+        int count, r;
+        int64_t after = 0;
+        do {
+                StoredWebhook *rows;
+                const ArenaMark start = arena_mark(tx->arena);
+                r = count = store_webhooks_after(tx->store, after, LETTERS_AT_ONCE, tx->arena, &rows);
+                for (int i = 0; i < count && r >= 0; after = rows[i++].row)
+                        r = webhook_sweep(tx, &rows[i]);
+                arena_rewind(tx->arena, start);
+        } while (count > 0 && r >= 0);
+        return r;
+}
+
 int erasure_sweep_letters(const Txn *tx, WallTime until)
 {
         int count, r;
@@ -384,5 +497,5 @@ int erasure_sweep_letters(const Txn *tx, WallTime until)
                         r = wall_before(until, rows[i].recorded_at) ? 0 : letter_sweep(tx, &rows[i]);
                 arena_rewind(tx->arena, start);
         } while (count > 0 && r >= 0);
-        return r;
+        return r < 0 ? r : webhooks_sweep(tx);
 }

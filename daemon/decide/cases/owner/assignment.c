@@ -1,9 +1,9 @@
 /* assignment.c - who gets a case, once the routes have named somebody: of a group whose turn it is, for who is away their
  * delegate, and nobody more than their share of a week. */
 #include "case/substitute.h"
-#include "cases/owners.h"
 #include "store/meta.h"
 #include "store/people.h"
+#include "transfer_parts.h"
 
 enum {
         LOAD_MAX = 500 /* open cases are counted; who has more has too many, and takes turns with the like */
@@ -37,12 +37,19 @@ Party owner_cover(Txn *tx, Party owner, CaseEvent *event)
         return found.party;
 }
 
-Party owner_cover_day_off(Txn *tx, Subject *s, Party owner, CaseEvent *event)
+/* Returns the deadline that the event starts for the scene's owner, or else the one that the case has. */
+static WallTime deadline_for(const LadderScene *scene, const Case *c, const CaseEvent *event)
+{
+        return wall_is_set(event->submitted_at) ? ladder_deadline(scene, event->submitted_at) : case_call_by(c);
+}
+
+Party owner_cover_day_off(Txn *tx, const Subject *s, Party owner, CaseEvent *event)
 {
         if (!owner.person || owner.person->covered_weekdays == 0 || text_equal(owner.person->id, event->by))
                 return owner;
-        subject_scene(tx, s, owner);
-        const Party delegate = { ladder_day_off_owner(&s->scene, ladder_deadline(&s->scene, event->submitted_at)) };
+        Subject theirs = *s;
+        subject_scene(tx, &theirs, owner);
+        const Party delegate = { ladder_day_off_owner(&theirs.scene, deadline_for(&theirs.scene, &s->c, event)) };
         if (!delegate.person)
                 return owner;
         choice_add(tx, event,
@@ -55,10 +62,15 @@ Party owner_cover_day_off(Txn *tx, Subject *s, Party owner, CaseEvent *event)
         return delegate;
 }
 
+Party party_or_substitute(Txn *tx, Party party)
+{
+        return owner_cover(tx, party, &(CaseEvent){ 0 });
+}
+
 const Person *person_or_stand_in(Txn *tx, Text id)
 {
         const Person *p = roster_person(&tx->config->roster, id, tx->now);
-        const Party other = p ? owner_cover(tx, (Party){ p }, &(CaseEvent){ 0 }) : (Party){ 0 };
+        const Party other = p ? party_or_substitute(tx, (Party){ p }) : (Party){ 0 };
         return other.person ? other.person : p;
 }
 
@@ -79,8 +91,7 @@ static Availability member_availability(const Subject *s, const CaseEvent *event
         if (start.us == event->at.us)
                 return AVAILABLE_NOW;
         const LadderScene theirs = { .policy = s->policy, .owner = { p } };
-        const WallTime deadline = wall_is_set(event->submitted_at) ? ladder_deadline(&theirs, event->submitted_at) : case_call_by(&s->c);
-        return wall_before(start, deadline) ? AVAILABLE_IN_TIME : AVAILABLE_LATE;
+        return wall_before(start, deadline_for(&theirs, &s->c, event)) ? AVAILABLE_IN_TIME : AVAILABLE_LATE;
 }
 
 /* Of the members with the best availability, the next in order after `last`. */
@@ -114,7 +125,6 @@ static int member_find(Txn *tx, const Subject *s, const CaseEvent *event, const 
 
 int owner_choose_member(Txn *tx, const Subject *s, Party *owner, CaseEvent *event)
 {
-        *owner = owner_cover(tx, *owner, event);
         const Group *group = owner->group;
         if (!group || group->sharing == SHARING_CLAIM)
                 return 0;
@@ -180,6 +190,7 @@ int owner_apply_budget(Txn *tx, const Subject *s, Party *owner, CaseEvent *event
                 choice_add(tx, event, arena_join(tx->arena, over, party_id(next), TEXT(" takes it as "), way));
                 event->cover = (Cover){ COVER_BUDGET, full->id };
                 *owner = next;
+                event_owner(event, next);
                 return owner_choose_member(tx, s, owner, event);
         }
         choice_add(tx, event,

@@ -1,10 +1,10 @@
 /* former_owner.c - tells a person that their case has gone to somebody else. The notice waits until they are at work,
  * and is sent whatever has become of the case by then, unless it is theirs again. */
 #include "case/delivery_key.h"
-#include "cases/owners.h"
 #include "outbox/outbox.h"
 #include "outbox/state.h"
 #include "store/outbox.h"
+#include "transfer_parts.h"
 
 static WallTime next_at_work(const Txn *tx, const Person *p)
 {

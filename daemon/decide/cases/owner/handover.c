@@ -2,14 +2,14 @@
  * somebody who is away goes to who stands in, and comes back if the policy says so. */
 #include "case/delivery_key.h"
 #include "config/team_channel.h"
-#include "case/follow_up.h"
 #include "case/substitute.h"
 #include "cases/actions.h"
 #include "cases/events.h"
-#include "cases/owners.h"
+#include "cases/transfer.h"
 #include "outbox/outbox.h"
 #include "roster/person_label.h"
 #include "store/events.h"
+#include "transfer_parts.h"
 
 bool handover_is_possible(Txn *tx, Text owner, Text away)
 {
@@ -18,6 +18,11 @@ bool handover_is_possible(Txn *tx, Text owner, Text away)
         const Staff staff = txn_staff(tx);
         return owner_is_gone(tx, owner) || staff_is_away(&staff, roster_party(staff.roster, owner, tx->now)) ||
                staff_is_back(&staff, roster_party(staff.roster, away, tx->now));
+}
+
+Party owner_or_successor(Txn *tx, const Subject *s, Text id)
+{
+        return owner_is_gone(tx, id) ? owner_successor(tx, s) : roster_party(&tx->config->roster, id, tx->now);
 }
 
 /* 1 if this person has given the case away as not theirs. */
@@ -112,30 +117,21 @@ static int leaver_tell(Txn *tx, Text id)
 
 int case_hand_over(Txn *tx, Subject *s, bool *ret_is_done)
 {
-        CaseEvent event = { .kind = EVENT_ASSIGN, .engine = CASE_ENGINE, .at = tx->now, .by = TEXT(AUTHOR_ROSTER) };
-        Party next;
+        CaseEvent event = transfer_event(tx, TEXT(AUTHOR_ROSTER));
+        CaseTransfer transfer = { owner_is_gone(tx, s->c.owner) ? TRANSFER_DEPARTURE : TRANSFER_ABSENCE };
         *ret_is_done = false;
-        int r = handover_resolve(tx, s, &event, &next);
-        if (r < 0 || !party_is_somebody(next))
+        int r = handover_resolve(tx, s, &event, &transfer.to);
+        if (r < 0 || !party_is_somebody(transfer.to))
                 return r;
-        r = owner_choose_member(tx, s, &next, &event);
-        if (r >= 0 && owner_is_gone(tx, s->c.owner))
+        r = transfer_choose(tx, s, &transfer, &event);
+        if (r >= 0 && transfer.reason == TRANSFER_DEPARTURE)
                 r = leaver_tell(tx, s->c.owner);
         if (r < 0)
                 return r;
-        former_owner_notify(tx, s, &event);
-        subject_scene(tx, s, next);
-        if (s->c.state == CASE_OPEN) {
-                event_steps(&event, ladder_hand_over(&s->scene, &s->c, tx->arena));
-        } else {
-                steps_append(&event.tells, ladder_tell_owner(&s->scene, MESSAGE_HANDED_OVER, tx->arena), tx->arena);
-                follow_up_outcome(&s->scene, &s->c, tx->arena, &event);
-        }
-        if (s->c.severity != SEVERITY_CRITICAL) /* leave begins at midnight */
-                ladder_delay_alert(&s->scene, event.steps, tx->now);
-        CaseOutcome outcome;
-        r = case_apply(tx, s, &event, &outcome);
-        *ret_is_done = r >= 0 && outcome.is_recorded && s->c.state == CASE_OPEN;
+
+        const int32_t sequence = s->c.sequence;
+        r = transfer_apply(tx, s, &transfer, &event);
+        *ret_is_done = s->c.sequence != sequence && s->c.state == CASE_OPEN;
         return r;
 }
 
@@ -154,4 +150,15 @@ void event_start_escalation(Txn *tx, Subject *s, CaseMode mode, WallTime submitt
                 s->scene.inform_count = routed.inform_count;
         }
         event_steps(event, mode == MODE_LIVE ? ladder_plan(&s->scene, tx->arena) : (StepList){ 0 });
+}
+
+int event_restart_escalation(Txn *tx, Subject *s, Party owner, WallTime submitted, CaseEvent *event)
+{
+        CaseTransfer transfer = { TRANSFER_RESTART, owner };
+        const int r = transfer_choose(tx, s, &transfer, event);
+        if (r < 0)
+                return r;
+        subject_scene(tx, s, transfer.to);
+        event_start_escalation(tx, s, event->mode, submitted, event);
+        return transfer_plan(tx, s, &transfer, event);
 }

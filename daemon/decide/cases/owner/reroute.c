@@ -1,21 +1,18 @@
 /* reroute.c - applies the routes to an open case that a later response has joined or changed. */
 #include "cases/events.h"
 #include "cases/owners.h"
+#include "cases/transfer.h"
+#include "txn/reassignment.h"
 
 static int case_reassign_to_routed_owner(Txn *tx, Subject *s, Party next)
 {
-        CaseEvent event = { .kind = EVENT_ASSIGN, .engine = CASE_ENGINE, .at = tx->now, .by = TEXT(AUTHOR_POLICY) };
-        CaseOutcome outcome;
-        event.choice = arena_textf(tx->arena, "rerouted at severity %s", severity_text(s->c.severity));
-        const int r = owner_choose_member(tx, s, &next, &event);
+        CaseEvent event = transfer_event(tx, TEXT(AUTHOR_POLICY));
+        CaseTransfer transfer = { TRANSFER_SEVERITY, next };
+        event.choice = arena_textf(tx->arena, CHOICE_SEVERITY " %s", severity_text(s->c.severity));
+        const int r = transfer_choose(tx, s, &transfer, &event);
         if (r < 0 || text_equal(event.owner, s->c.owner))
                 return r;
-        former_owner_notify(tx, s, &event);
-        s->saying = NULL;
-        s->note = party_name(next);
-        subject_scene(tx, s, next);
-        event_steps(&event, ladder_hand_over(&s->scene, &s->c, tx->arena));
-        return case_apply(tx, s, &event, &outcome);
+        return transfer_apply(tx, s, &transfer, &event);
 }
 
 static bool step_is_planned(const Case *c, const Step *step)

@@ -5,6 +5,7 @@
 #include "deliver/cloud_event.h"
 #include "store/events.h"
 #include "store/reporting.h"
+#include "txn/colleagues.h"
 
 /* By the hash at the end of its id: no undo and no restored backup draws again. */
 static bool is_drawn(const Case *c, int64_t percent)
@@ -31,5 +32,11 @@ int confirmation_record(Txn *tx, Response *r)
         const Truth said = response_confirms_contact(tx->config, r);
         if (said == TRUTH_UNKNOWN)
                 return 0;
-        return store_contact_confirm(tx->store, response_text(r, FIELD_CUSTOMER), r->submitted, said == TRUTH_TRUE);
+
+        Case *asked, c;
+        const int count = store_cases_sampled(tx->store, response_text(r, FIELD_CUSTOMER), r->submitted, tx->arena, &asked);
+        if (count < 0)
+                return count;
+        const int found = case_choose_for_person(tx, asked, count, r, &c);
+        return found <= 0 ? found : store_contact_confirm(tx->store, c.number, said == TRUTH_TRUE);
 }

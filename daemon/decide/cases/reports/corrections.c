@@ -73,7 +73,7 @@ static void score_version_apply(ScoreVersion *counted, const ScoreVersion *next,
 static int score_version_count_or_correct(Txn *tx, const ScoreVersion *next, ScoreList *changes)
 {
         const Source *source = config_source(tx->config, next->cell.source);
-        const Span updates = source ? source->updates : SPAN_ZERO;
+        const Span updates = source ? source->edit_period : SPAN_ZERO;
         const Text mark = response_id_hash(tx, next->cell.source, next->id);
         ScoreVersion counted;
         const int r = store_score_version_find(tx->store, mark, tx->arena, &counted);
@@ -122,18 +122,38 @@ void score_versions_prefetch(Txn *tx)
                         tx->arena, &counted);
 }
 
-int response_redate_to_edit(Txn *tx, const KeptResponse *kept, bool *is_too_old)
+/* The first score was counted when it was read, so the record with the changed one shows when the customer edited it.
+ * That does not hold for history, whose versions are all loaded at once. */
+static int recent_edit_time_find(Txn *tx, const KeptResponse *kept, WallTime *ret)
 {
-        Response *r = kept->response;
+        const Response *r = kept->response;
+        const int is_history = kept->score_history.is_undated_edit ? age_is_history(tx, r) : 0;
+        if (is_history < 0 || !kept->score_history.is_undated_edit)
+                return MIN_OF(is_history, 0);
+        const WallTime record_time = wall_earlier(r->place.record_time, tx->now);
+        *ret = is_history ? response_edit_time(r->submitted, r->submitted, record_time, r->source->edit_period)
+                          : record_time;
+        return 0;
+}
+
+static int stored_edit_time_find(Txn *tx, const Response *r, WallTime *ret)
+{
         ScoreVersion counted;
-        /* An edit within the first hour is ignored, to avoid a lookup for every flagged response. */
-        if (r->source->updates.us == 0 || wall_since(r->place.record_time, r->submitted).us < SPAN_HOUR.us)
-                return 0;
         const int found =
                 store_score_version_find(tx->store, response_id_hash(tx, r->source->name, r->id), tx->arena, &counted);
-        if (found < 0 || !wall_before(r->submitted, counted.edited_at))
-                return found == -ENOENT ? 0 : MIN_OF(found, 0);
-        r->submitted = counted.edited_at;
-        r->submitted_note = SUBMITTED_EDITED;
-        return age_check(tx, kept, r->submitted, is_too_old);
+        if (found < 0)
+                return found == -ENOENT ? 0 : found;
+        *ret = counted.edited_at;
+        return 0;
+}
+
+int response_score_edit_time(Txn *tx, const KeptResponse *kept, WallTime *ret)
+{
+        const Response *r = kept->response;
+        *ret = WALL_NONE;
+        /* An edit within the first hour is ignored, to avoid a lookup for every flagged response. */
+        if (r->source->edit_period.us == 0 || wall_since(r->place.record_time, r->submitted).us < SPAN_HOUR.us)
+                return 0;
+        return source_has_score_versions(r->source) ? stored_edit_time_find(tx, r, ret)
+                                                    : recent_edit_time_find(tx, kept, ret);
 }

@@ -4,7 +4,9 @@
 #include "case/resolution_history.h"
 #include "case/substitute.h"
 #include "cases/events.h"
+#include "store/cases.h"
 #include "store/reporting.h"
+#include "txn/colleagues.h"
 #include "txn/contact_details.h"
 
 /* Whole seconds. An answer that is read at once asks no calendar. */
@@ -214,6 +216,21 @@ int second_score_record(Txn *tx, Response *r)
         const SecondScore second = { measure_score(r), r->submitted };
         if (!second.score.is_known)
                 return 0;
-        return store_second_score(tx->store, r->source->name, response_text(r, FIELD_CUSTOMER),
-                                  wall_sub(r->submitted, tx->config->reports.second_score), &second);
+
+        Case *cases;
+        const int count = store_cases_of_customer(tx->store, response_text(r, FIELD_CUSTOMER), tx->arena, &cases);
+        if (count < 0)
+                return count;
+        const WallTime since = wall_sub(r->submitted, tx->config->reports.second_score);
+        for (int i = 0; i < count; i++) {
+                if (!text_equal(cases[i].source, r->source->name))
+                        continue;
+                const int is_colleague = case_is_of_colleague(tx, &cases[i], r);
+                if (is_colleague < 0)
+                        return is_colleague;
+                const int error = is_colleague ? 0 : store_second_score(tx->store, cases[i].number, since, &second);
+                if (error < 0)
+                        return error;
+        }
+        return 0;
 }

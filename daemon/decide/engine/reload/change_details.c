@@ -191,6 +191,27 @@ static void person_ids_compare(const Roster *before, const Roster *next, Arena *
                             count, TEXT_ARG(buffer_text(&names)), count > NAMED_MAX ? "; ..." : "");
 }
 
+/* A person whose ID, name and address all change looks like a leaver and a joiner. */
+static void dropped_leave_report(const Session *session, const Roster *next, WallTime now, Arena *arena, Change *change)
+{
+        const Roster *before = &session_config(session)->roster;
+        Buffer names = buffer_in(arena);
+        size_t count = 0;
+        for (const Person *was = before->persons; was < before->persons + before->person_count; was++) {
+                const bool is_removed = roster_person(before, was->id, now) == was &&
+                                        !roster_person_last(next, roster_id_in(next, before, was->id), WALL_NEVER);
+                if (!is_removed || !wall_before(absence_begins(session_absences(session), was->id, now), WALL_NEVER))
+                        continue;
+                if (++count <= NAMED_MAX)
+                        buffer_putf(&names, "%s" TEXT_F, count > 1 ? ", " : "", TEXT_ARG(was->id));
+        }
+        if (count > 0)
+                buffer_putf(detail_add(change, "leave", arena),
+                            "dropped with the row of " TEXT_F "%s; to rename a person, put their old ID in the column "
+                            "former_id",
+                            TEXT_ARG(buffer_text(&names)), count > NAMED_MAX ? ", ..." : "");
+}
+
 static void models_compare(const FieldTable *before, const FieldTable *next, Arena *arena, Change *change)
 {
         for (const NamedModel *is = next->models; is < next->models + next->model_count; is++) {
@@ -430,6 +451,7 @@ int change_details_find(Session *session, const Config *next, WallTime now, Aren
         policies_compare(before, next, arena, change);
         models_compare(&before->fields, &next->fields, arena, change);
         person_ids_compare(&before->roster, &next->roster, arena, change);
+        dropped_leave_report(session, &next->roster, now, arena, change);
         people_addresses_compare(&before->roster, &next->roster, now, arena, change);
         for (const Source *is = next->sources; is < next->sources + next->source_count; is++)
                 topic_compare(config_source(before, is->name), is, arena, change);

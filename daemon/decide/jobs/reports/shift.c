@@ -3,6 +3,7 @@
 #include "shift.h"
 #include "cases/events.h"
 #include "cases/owners.h"
+#include "cases/transfer.h"
 #include "stats/shifts.h"
 #include "store/cases.h"
 #include "store/id.h"
@@ -37,7 +38,7 @@ Party unit_leader(Txn *tx, Text unit)
         if (owner_is_gone(tx, id))
                 id = usual_manager(roster, unit, tx->now);
         Party leader = owner_is_gone(tx, id) ? txn_catch_all(tx) : roster_party(roster, id, tx->now);
-        return owner_cover(tx, leader, &(CaseEvent){ 0 });
+        return party_or_substitute(tx, leader);
 }
 
 static Text percent(Arena *arena, const Language *language, double share)
@@ -156,7 +157,8 @@ static int unit_case_hand_over(Txn *tx, int64_t number)
         int r = subject_load(tx, number, false, &s);
         if (r < 0)
                 return r;
-        r = leader_give(tx, &s, unit_leader(tx, s.c.unit), &(CaseEvent){ .kind = EVENT_ASSIGN, .by = TEXT(AUTHOR_ROSTER) });
+        CaseEvent event = transfer_event(tx, TEXT(AUTHOR_ROSTER));
+        r = transfer_apply(tx, &s, &(CaseTransfer){ TRANSFER_DEPARTURE, unit_leader(tx, s.c.unit) }, &event);
         subject_done(&s);
         return r;
 }

@@ -11,8 +11,10 @@
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
 #include "outbox/recipient.h"
+#include "outbox/summary.h"
 #include "store/grouping.h"
 #include "store/outbox.h"
+#include "txn/history.h"
 
 enum {
         SUMMARY_LINES_AT_ONCE = 1500, /* about 0.1 s, which an alert may have to wait */
@@ -35,7 +37,7 @@ static int head_entries_read(Txn *tx, const Delivery *list, Arena *memory, ListH
 {
         if (list_kind(list, NULL) != LIST_OF_SUMMARY)
                 return store_entries(tx->store, delivery_list_number(list), true, (Page){ .limit = LIST_SHOWN_MAX }, tx->arena, &head->rows);
-        return daily_summary_collect(tx, list, memory, &head->rows, &head->summary);
+        return summary_assemble(tx, list, memory, &head->rows, &head->summary);
 }
 
 /* Returns 1 if the entry has left the list, and otherwise 0. */
@@ -60,7 +62,7 @@ static int head_entry_prepare(Txn *tx, const Delivery *list, Arena *memory, List
         else if (r >= 0 && head->summary.lines == 0) /* a summary's lines have been checked */
                 r = entry_check(tx, list, &s, row);
         else if (r >= 0)
-                r = daily_summary_describe(tx, &s, row);
+                r = summary_line_describe(tx, &s, row);
         if (r != 0)
                 return r;
 
@@ -100,7 +102,7 @@ static int list_send(Txn *tx, const Delivery *list, const ListHead *head, Arena 
         if (r < 0)
                 return r;
         if (head->summary.lines > 0)
-                counts.pending = MAX_OF(head->summary.lines, head->summary.is_partial ? counts.pending : 0);
+                counts.pending = head->summary.lines;
         *about = (AboutList){ counts, head->shown, (size_t)head->count, cases, (size_t)r, head->summary };
         outbox_send(tx, &(Subject){ .memory = memory, .list = about }, NULL, list);
         tx->effects.summary_lines += head->summary.lines > 0 ? head->summary.lines + SUMMARY_BASE_LINES : 0;
@@ -120,7 +122,7 @@ int outbox_list_dispatch(Txn *tx, Delivery *list)
                 return r;
         if (is_growing || r >= 0) /* more of its entries may be on their way to it */
                 return outbox_postpone(tx, list, wall_add(tx->now, SPAN_SECOND));
-        r = daily_summary_awaits_escalation(tx, list);
+        r = summary_awaits_escalation(tx, list);
         if (r != 0)
                 return r < 0 ? r : outbox_postpone(tx, list, wall_add(tx->now, SPAN_SECOND));
         const Person *reader = txn_recipient(tx, list);
@@ -159,16 +161,14 @@ int outbox_enqueue_too_old(Txn *tx, Subject *s, const Case *c)
 {
         LadderScene scene = s->scene;
         scene.owner = scene.catch_all;
-        StepList readers = ladder_tell_owner(&scene, MESSAGE_TOO_OLD, tx->arena);
-        Delivery *rows; /* an undo has opened it again: who has had it is not told twice */
-        int count = c->epoch > 1 ? store_deliveries(tx->store, &(DeliveryFilter){ .case_number = c->number }, tx->arena,
-                                                    &rows)
-                                 : 0;
-        int r = MIN_OF(count, 0);
-        for (int i = 0; i < count; i++)
-                if (rows[i].message == MESSAGE_TOO_OLD && rows[i].state == DELIVERY_ACCEPTED)
-                        readers = steps_without(readers, rows[i].recipient);
-        for (size_t i = 0; i < readers.count && r >= 0; i++) {
+        const StepList readers = ladder_tell_owner(&scene, MESSAGE_TOO_OLD, tx->arena);
+        for (size_t i = 0; i < readers.count; i++) {
+                /* If an undo has opened the case again, nobody is told twice. */
+                int r = c->epoch > 1 ? history_too_old_is_reported(tx, c, readers.items[i].recipient) : 0;
+                if (r < 0)
+                        return r;
+                if (r > 0)
+                        continue;
                 const Delivery told = {
                         .case_number = c->number,
                         .epoch = c->epoch,
@@ -181,6 +181,8 @@ int outbox_enqueue_too_old(Txn *tx, Subject *s, const Case *c)
                 };
                 tx->batch->result.figures.rungs[MESSAGE_TOO_OLD]++;
                 r = outbox_enqueue(tx, s, c, &told);
+                if (r < 0)
+                        return r;
         }
-        return r;
+        return 0;
 }

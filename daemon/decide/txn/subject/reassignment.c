@@ -39,7 +39,8 @@ static int reassignment_find(Txn *tx, const Case *c, const Delivery *row, const 
         for (int i = 0; i < count; i++) {
                 *ret = &events[i].event;
                 if (is_to_follow_up_assignee(row) && delivery_is_of_event(row, events[i].sequence))
-                        return (*ret)->kind == EVENT_DUE && (*ret)->cover.why == COVER_LEFT;
+                        return (*ret)->kind == EVENT_DUE &&
+                               ((*ret)->cover.why == COVER_LEFT || text_is((*ret)->choice, CHOICE_BULK));
                 if (!is_to_follow_up_assignee(row) && (*ret)->owner.data)
                         return (*ret)->kind == EVENT_ASSIGN;
         }
@@ -68,7 +69,7 @@ int reassignment_is_bulk(Txn *tx, const Case *c, const Delivery *row)
         const CaseEvent *event;
         const Channel *channel = config_channel(tx->config, row->channel);
         const bool is_read_by_person = channel && !channel->driver->is_system;
-        if (is_to_follow_up_assignee(row) && delivery_is_of_cover(row))
+        if (delivery_is_of_cover(row) && !delivery_is_help_request(row))
                 return is_read_by_person;
         if (delivery_is_to_former_owner(row))
                 return former_owner_notice_is_bulk(tx, c, row, is_read_by_person);
@@ -122,6 +123,15 @@ static int next_steps_describe(Txn *tx, Subject *s, const Case *c, const Deliver
         return 0;
 }
 
+static const char *reassignment_phrase(const CaseEvent *event, bool has_note)
+{
+        if (text_starts(event->choice, TEXT(CHOICE_SEVERITY)))
+                return PHRASE("Reassigned to you because the complaint has become more serious.");
+        if (text_is(event->by, AUTHOR_POLICY))
+                return PHRASE("Reassigned to you because the customer is still waiting.");
+        return has_note ? PHRASE("Reassigned to you by %who%: %what%") : PHRASE("Reassigned to you by %who%.");
+}
+
 int reassignment_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row)
 {
         const CaseEvent *event;
@@ -140,7 +150,8 @@ int reassignment_describe(Txn *tx, Subject *s, const Case *c, const Delivery *ro
                 return r;
         if (event->kind == EVENT_DUE)
                 s->handover = wording_cover(s->memory, &tx->config->roster, reader, event->cover, tx->now);
-        const bool is_substitution = event->cover.why != COVER_NONE; /* It has its own wording. */
+        /* A substitution has its own wording. On a day off, the delegate also needs the note that came with the case. */
+        const bool is_substitution = event->cover.why != COVER_NONE && event->cover.why != COVER_DAY_OFF;
         if (is_substitution || text_equal(event->by, reader->id))
                 return 0;
         const Person *sender = roster_person_last(&tx->config->roster, event->by, tx->now);
@@ -148,10 +159,10 @@ int reassignment_describe(Txn *tx, Subject *s, const Case *c, const Delivery *ro
         if (note.data && !channel_may_show_notes(tx, row))
                 note = text_from(phrase(language, NOTE_HIDDEN_FROM_TEAM));
         const Text who = sender ? sender->name : text_from(phrase(language, PHRASE("an administrator")));
-        const char *words = text_is(event->by, AUTHOR_POLICY)
-                                    ? PHRASE("Reassigned to you because the customer is still waiting.")
-                            : note.data ? PHRASE("Reassigned to you by %who%: %what%")
-                                        : PHRASE("Reassigned to you by %who%.");
+        const char *words = reassignment_phrase(event, note.data);
         s->handover = phrase_with(s->memory, language, words, { "who", who }, { "what", note });
+        const Text cover = wording_cover(s->memory, &tx->config->roster, reader, event->cover, tx->now);
+        if (cover.data)
+                s->handover = arena_join(s->memory, cover, TEXT(" "), s->handover);
         return 0;
 }

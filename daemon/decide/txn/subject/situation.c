@@ -5,6 +5,7 @@
 #include "text/outside.h"
 #include "txn/attempt_authors.h"
 #include "txn/contact_details.h"
+#include "txn/latest_note.h"
 #include "values/contact_address.h"
 
 enum {
@@ -43,6 +44,27 @@ static void message_quote(Subject *s, const EventRow *row, size_t characters)
         s->occasion.excerpt = outside_words(s->memory, s->occasion.message, characters);
 }
 
+/* Puts the earlier messages of a grouped note before its own, oldest first. */
+static int grouped_messages_quote(Txn *tx, Subject *s, const Delivery *row)
+{
+        const int32_t length = delivery_grouped_event_count(row);
+        if (length <= 1)
+                return 0;
+        EventRow *events;
+        const int count = store_events_after(tx->store, row->case_number, s->occasion.quoted_event - length,
+                                             (size_t)length - 1, tx->arena, &events);
+        if (count < 0)
+                return count;
+        Buffer earlier = buffer_in(tx->arena);
+        for (int i = 0; i < count; i++) {
+                const Text words = text_trim(events[i].event.note);
+                if (case_event_is_customers(&events[i].event) && words.len > 0)
+                        buffer_putf(&earlier, TEXT_F "\n\n", TEXT_ARG(words));
+        }
+        s->occasion.message = arena_join(s->memory, buffer_text(&earlier), s->occasion.message);
+        return 0;
+}
+
 static int causing_event_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row)
 {
         EventRow *found = NULL;
@@ -75,13 +97,29 @@ static int causing_event_describe(Txn *tx, Subject *s, const Case *c, const Deli
 static int task_author_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row)
 {
         EventRow *found = NULL;
-        const FollowUp *task = row->message == MESSAGE_COMMITMENT ? delivery_follow_up(c, row) : NULL;
+        const bool asks_for_task = is_of_commitment(row->message) && delivery_asks_for_work(row);
+        const FollowUp *task = asks_for_task ? delivery_follow_up(c, row) : NULL;
         const int count = task ? store_events_after(tx->store, c->number, task->number - 1, 1, tx->arena, &found) : 0;
         if (count <= 0 || found->event.kind != EVENT_REFER || text_equal(found->event.by, row->recipient))
                 return MIN_OF(count, 0);
         const Person *author = roster_person_last(&tx->config->roster, found->event.by, tx->now);
         if (author)
                 s->occasion.author = author->name;
+        return 0;
+}
+
+/* Explains a reminder that follows a colleague's correction of the phone number or email address. */
+static int correction_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row, const Reader *reader)
+{
+        if (row->message != MESSAGE_REMINDER || delivery_causing_event(row, c) < 2)
+                return 0;
+        EventRow *previous;
+        const int count = store_events_after(tx->store, c->number, row->sequence - 2, 1, tx->arena, &previous);
+        if (count <= 0 || !previous->event.resets_attempts)
+                return MIN_OF(count, 0);
+
+        sentence_add(tx, s, reader, PHRASE("The customer's contact details were corrected %when%. Please try again."),
+                     previous->event.at);
         return 0;
 }
 
@@ -284,15 +322,21 @@ int occasion_and_next_steps_describe(Txn *tx, Subject *s, const Case *c, const D
         s->next_steps = s->unquoted_next_steps = TEXT_NONE;
         const Person *person = c && c->sequence > 1 && !tx->batch->is_played ? txn_recipient(tx, row) : NULL;
         int r = person ? causing_event_describe(tx, s, c, row) : 0;
+        if (r >= 0 && s->occasion.is_from_customer)
+                r = grouped_messages_quote(tx, s, row);
         if (r >= 0 && person)
                 r = task_author_describe(tx, s, c, row);
         if (r >= 0 && c && !tx->batch->is_played) /* A system's message has the history, too. */
                 r = attempt_authors_find(tx, c, &s->occasion.attempts);
+        if (r >= 0 && c && !tx->batch->is_played)
+                r = latest_note_describe(tx, s, c, row);
         if (r < 0 || !person)
                 return r;
 
         const Reader reader = { person->zone, language_find(person->language) };
         r = situation_earlier(tx, c, &reader, s->memory, &s->occasion.earlier);
+        if (r >= 0)
+                r = correction_describe(tx, s, c, row, &reader);
         if (r >= 0 && row->message == MESSAGE_LOST)
                 return loss_describe(tx, s, c, row, &reader);
         if (r < 0 || !should_describe_customer(c, row))

@@ -213,6 +213,12 @@ int producer_write(Producer *p, const ProducerRecord *record)
         return r;
 }
 
+void producer_cancel(Producer *p)
+{
+        if (p->client)
+                (void)rd_kafka_purge(p->client, RD_KAFKA_PURGE_F_QUEUE | RD_KAFKA_PURGE_F_NON_BLOCKING);
+}
+
 /* ---- the intake's records --------------------------------------------------------------------------------------- */
 
 /* A record comes back with what it is and its number among these. */

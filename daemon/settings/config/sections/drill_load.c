@@ -39,6 +39,4 @@ void load_drill(Loader *l)
                               file_error_text(l->scratch, r, ANSWER_BYTES_MAX));
         plan->within = setting_span(group, "within");
         times_read(l, group, plan);
-        if (plan->time_count > 0 && !setting_get(l->tree->main, "operators"))
-                setting_warning(l, group, "no operators are set, so nobody is notified when a synthetic check fails");
 }

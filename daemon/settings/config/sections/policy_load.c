@@ -1,4 +1,5 @@
 /* Policies: what is promised, and who is told when. */
+#include "config/default_steps.h"
 #include "config/loader.h"
 
 #define TELL_FORMS                                                                                                   \
@@ -119,10 +120,9 @@ static void window_check(const Loader *l, const Setting *ladder, const Policy *p
                         continue;
                 if (i < end && fills_window(policy, rung->after))
                         setting_warning(l, group,
-                                        "this %sstep should come before the deadline, but it is due after %s and the "
-                                        "window is %s; %s",
-                                        ladder->is_default ? "default " : "", after, window,
-                                        ladder->is_default ? "add a ladder with shorter times" : "use a shorter time");
+                                        "this step should come before the deadline, but it is due after %s and the "
+                                        "window is %s; use a shorter time",
+                                        after, window);
                 else if (rung->message == MESSAGE_ALERT && fills_window(policy, rung->after))
                         setting_warning(l, group,
                                         "this alert is due %s after the response, when the window (%s) has already "
@@ -180,6 +180,7 @@ static void reached_by_read(Loader *l, const Setting *group, Policy *policy)
 
 bool policy_read(Loader *l, Setting *group, Policy *ret)
 {
+        default_steps_fit(group, l->arena);
         const Setting *attempt = setting_get(group, "attempt"), *resolution = setting_get(group, "resolution");
         Policy policy = {
                 .name = setting_text(group, "name"),

@@ -119,7 +119,9 @@ static void route_owner(Loader *l, const Setting *group, Route *route)
         } else {
                 route->owner = recipient.name;
                 route->owner_kind = ROUTE_OWNER_PARTY;
-                (void)loader_recipient(l, owner, &recipient);
+                /* A leaver is reported as a vacancy. */
+                if (!roster_resolve_with_leavers(&l->config->roster, recipient.name).data || recipient.kind == RECIPIENT_GROUP)
+                        (void)loader_recipient(l, owner, &recipient);
         }
 }
 

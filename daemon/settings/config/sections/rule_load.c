@@ -193,6 +193,26 @@ static void check_promoters(Loader *l)
                                 scale.max, scale.min);
 }
 
+/* Adds the review rule that `init` writes, so that a comment without a score reaches somebody. */
+static void default_review_add(Loader *l)
+{
+        const Text condition = TEXT("exists comment");
+        Expr *when;
+        TextFault fault;
+        const int r = expr_compile(l->arena, condition, &l->config->fields, 0, &when, &fault);
+        must(r >= 0); /* The field is built in. */
+
+        Rule *rule = arena_new_of(l->arena, Rule);
+        *rule = (Rule){ .name = TEXT("no-score"),
+                        .when_text = condition,
+                        .when = when,
+                        .then = THEN_REVIEW,
+                        .severity = SEVERITY_NORMAL,
+                        .policy = config_policy_of_severity(l->config, SEVERITY_NORMAL) };
+        l->config->rules.default_review = rule;
+        l->config->rules.has_review = true;
+}
+
 void load_rules(Loader *l)
 {
         Rule *rules = arena_array(l->arena, Rule, setting_count(l->tree->sections[SECTION_RULE]) + 1);
@@ -210,5 +230,7 @@ void load_rules(Loader *l)
                 if (rule->then == THEN_REVIEW && !rule->policy)
                         rule->policy = config_policy_of_severity(l->config, rule->severity);
         }
+        if (!l->config->rules.has_review && (l->mapped_fields >> FIELD_COMMENT & 1))
+                default_review_add(l);
         check_promoters(l);
 }

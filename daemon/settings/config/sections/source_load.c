@@ -5,6 +5,11 @@
 #include "config/source_webhook.h"
 #include "rules/timestamp.h"
 
+enum {
+        DELAY_DAYS_MAX = 14, /* how late a response may be, unless max_age is written */
+        EDIT_DAYS = 30,      /* how long it may be edited, unless updates is written */
+};
+
 /* ---- fields ----------------------------------------------------------------------------------------------------- */
 
 /* One field's row in the table of all, made if it is new. */
@@ -167,6 +172,13 @@ static void display_read(Loader *l, const Setting *s, FieldPlace *place)
                 field_link_read(l, s, link, place);
 }
 
+static void money_read(const Loader *l, const Setting *s, FieldPlace *place)
+{
+        const Text account_value = setting_text(setting_get(l->tree->main, "reports"), "value");
+        place->currencies = currencies_of_unit(setting_text(s, "unit"));
+        place->is_money = place->currencies != 0 || text_equal(s->name, account_value);
+}
+
 static bool place_read(Loader *l, const Setting *s, FieldPlace *ret)
 {
         FieldPlace place = { 0 };
@@ -185,6 +197,7 @@ static bool place_read(Loader *l, const Setting *s, FieldPlace *ret)
         display_read(l, s, &place);
         place.placeholders = setting_texts(l->arena, s, "placeholders", &place.placeholder_count);
         place.decimal_mark = setting_get(s, "decimal_mark") ? setting_text(s, "decimal_mark").data[0] : '\0';
+        money_read(l, s, &place);
         paths_read(l, s, &place);
         join_read(l, s, type, &place);
         scale_read(l, s, type, &place);
@@ -207,10 +220,17 @@ static void field_check_name(Loader *l, const Setting *s, const Source *source, 
                         quoted(l, s->name), field_known(field)->name, field_known(field)->sentence);
 }
 
+static bool source_identifies_customers(const Source *source)
+{
+        for (FieldId field = FIELD_CUSTOMER; field <= FIELD_ACCOUNT; field++)
+                if (source->place_of[field])
+                        return true;
+        return false;
+}
+
 /* What is missing and costs something, unless the source says that it is meant. */
 static void fields_check(Loader *l, const Setting *group, const Setting *fields, const Source *source)
 {
-        const Setting *anonymous = setting_child(group, "anonymous");
         uint64_t meant = 0;
         for (const Setting *s = fields->first; s; s = s->next)
                 field_check_name(l, s, source, &meant);
@@ -219,13 +239,14 @@ static void fields_check(Loader *l, const Setting *group, const Setting *fields,
             text_equal(id->paths[0].text, customer->paths[0].text))
                 setting_warning(l, fields,
                                 "id and customer have the same path, so a customer's second response would be "
-                                "dropped as a duplicate; map id to a value that identifies the response");
+                                "taken for an edit; map id to a value that identifies the response");
         if (!setting_child(fields, "id") && !(meant >> FIELD_ID & 1))
                 setting_warning(l, fields, "no id field is mapped, so %s",
                                 setting_child(group, "webhook") || setting_child(group, "poll")
                                         ? "only identical request bodies count as duplicates"
                                         : "duplicate responses are not detected");
-        if (!setting_child(fields, "customer") && !(meant >> FIELD_CUSTOMER & 1) && anonymous && anonymous->is_default)
+        const bool is_only_counted = !setting_child(group, "anonymous") && !source_identifies_customers(source);
+        if (is_only_counted && !setting_child(fields, "customer") && !(meant >> FIELD_CUSTOMER & 1))
                 setting_warning(l, fields,
                                 "no customer field is mapped, so dissatisfied responses are counted but nobody is "
                                 "notified. Set anonymous = \"count\" if that is intended, or anonymous = \"case\" to "
@@ -361,7 +382,10 @@ static void growth_read(Loader *l, const Setting *group, Source *source)
         source->updates = setting_span(group, "updates");
         if (settle.us > longest.us)
                 setting_error(l, at_most, "settle_at_most must not be shorter than settle");
-        if (source_grows_for(source).us > 0 && !setting_child(setting_child(group, "fields"), "id"))
+        const bool has_id = setting_child(setting_child(group, "fields"), "id") != NULL;
+        if (has_id)
+                source->edit_period = setting_child(group, "updates") ? source->updates : span_times(SPAN_DAY, EDIT_DAYS);
+        if (source_grows_for(source).us > 0 && !has_id)
                 setting_error(l, group,
                               "complete, settle and updates need the id field to recognise an updated response; map "
                               "it, or remove them");
@@ -397,6 +421,16 @@ static void local_time_read(Loader *l, const Setting *group, Source *source)
         }
 }
 
+static void anonymous_read(const Setting *group, Source *source)
+{
+        const Text written = setting_text(group, "anonymous");
+        if (written.data)
+                source->anonymous = text_is(written, "case") ? ANONYMOUS_CASE : ANONYMOUS_COUNT;
+        else
+                source->anonymous = source_identifies_customers(source) ? ANONYMOUS_GUEST : ANONYMOUS_COUNT;
+        source->is_confidential = text_is(written, "count") && !source->place_of[FIELD_CUSTOMER];
+}
+
 static void source_read(Loader *l, const Setting *group, Source *ret)
 {
         const Setting *limits = setting_get(group, "limits"), *zone = setting_get(group, "time_zone");
@@ -406,7 +440,8 @@ static void source_read(Loader *l, const Setting *group, Source *ret)
                 .topic = setting_text(group, "topic"),
                 .zone = loader_zone(l, setting_text(group, "time_zone"), &fault),
                 .max_age = setting_span(group, "max_age"),
-                .anonymous = text_is(setting_text(group, "anonymous"), "case") ? ANONYMOUS_CASE : ANONYMOUS_COUNT,
+                .max_delay = setting_get(group, "max_age")->is_default ? span_times(SPAN_DAY, DELAY_DAYS_MAX)
+                                                                       : setting_span(group, "max_age"),
                 .retention = retention_read(l, group),
                 .stops_at_gap = text_is(setting_text(group, "expired"), "stop"),
                 .ignores_tombstones = text_is(setting_text(group, "tombstones"), "ignore"),
@@ -421,9 +456,7 @@ static void source_read(Loader *l, const Setting *group, Source *ret)
                 setting_error(l, group, "the name " MANUAL_SOURCE " is reserved for complaints that staff enter; rename the source");
         topic_check(l, group);
         places_read(l, group, ret);
-        const Setting *anonymous = setting_get(group, "anonymous");
-        ret->is_confidential = anonymous && !anonymous->is_default && ret->anonymous == ANONYMOUS_COUNT &&
-                               !ret->place_of[FIELD_CUSTOMER];
+        anonymous_read(group, ret);
         timestamp_format_read(l, group, ret);
         local_time_read(l, group, ret);
         start_read(l, group, ret);
@@ -441,6 +474,9 @@ static void links_read(Loader *l)
         config->quarantine = setting_span(quiet, "quarantine");
         config->links_cases =
                 links ? setting_flag(quiet, "links") : config->source_count > 1 || config->quarantine.us > 0;
+        const bool maps_contact = l->mapped_fields & (UINT64_C(1) << FIELD_EMAIL | UINT64_C(1) << FIELD_PHONE);
+        const bool tells_people_apart = maps_contact && (l->mapped_fields >> FIELD_NAME & 1);
+        config->links_colleagues = config->links_cases || (!links && tells_people_apart);
         if (config->quarantine.us > 0 && !config->links_cases)
                 setting_error(l, links,
                               "quiet.quarantine requires links, so that owners can see who has already reached the customer");

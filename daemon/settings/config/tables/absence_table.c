@@ -1,6 +1,7 @@
 #include "config/absence_table.h"
 
 #include "calendar/date.h"
+#include "calendar/event_title.h"
 #include "config/csv.h"
 #include "text/name_index.h"
 #include "values/spelling.h"
@@ -12,6 +13,7 @@ enum {
         AWAY_DELEGATE,
         AWAY_NOTE,
         AWAY_STATUS,
+        AWAY_KIND,
         AWAY_COLUMNS
 };
 
@@ -21,7 +23,12 @@ static const CsvColumn AWAY_CSV[AWAY_COLUMNS] = {
         { "until", true, .aliases = "to|end|end date|last day" },
         { "delegate", .aliases = "substitute|deputy" },
         { "note" },
-        { "status", .aliases = "approval status" },
+        { "status", .aliases = "approval status|request status|leave status|estado|statut|situação|الحالة" },
+        { "kind", .aliases = "leave type|absence type|time off type|type of leave|type of absence|leave category|"
+                             "absence category|time type|request type|leave name|time off policy|leave policy|"
+                             "abwesenheitsart|abwesenheitstyp|tipo de ausencia|tipo de ausência|type d'absence|"
+                             "type de congé|نوع الإجازة|type|art|typ|tipo|category|absence reason|leave reason|reason|"
+                             "grund|motivo|motif" },
 };
 
 typedef struct AbsenceRow {
@@ -30,6 +37,7 @@ typedef struct AbsenceRow {
         unsigned line;
         const Text *cells;
         DateOrder date_order;
+        LeaveStatus status;
         NameIndex *unknown_statuses; /* The unknown statuses that have already been reported for this file. */
 } AbsenceRow;
 
@@ -72,7 +80,7 @@ static WallTime cell_time(const AbsenceRow *row, int column, const Zone *zone)
 static Text cell_resolve_person_or_group(const AbsenceRow *row, int column)
 {
         Loader *l = row->l;
-        Text written = row->cells[column], id = roster_resolve(&l->config->roster, written);
+        Text written = row->cells[column], id = roster_resolve_in_table(&l->config->roster, written);
         Suggestion nearest = suggestion_for(written);
         if (id.data && (column == AWAY_DELEGATE || roster_knows_person(l, id)))
                 return id;
@@ -90,9 +98,8 @@ static Text cell_resolve_person_or_group(const AbsenceRow *row, int column)
  * than an alert to somebody on leave. */
 static void unknown_status_warn(const AbsenceRow *row)
 {
-        static const char TAKEN[] = "approved|accepted|confirmed|taken|genehmigt|approuve|valide|aprobado|aprovado";
         const Text status = row->cells[AWAY_STATUS];
-        if (text_is_empty(status) || spelling_is_one_of(status, TAKEN) || name_index_has(row->unknown_statuses, status))
+        if (text_is_empty(status) || row->status != LEAVE_UNKNOWN || name_index_has(row->unknown_statuses, status))
                 return;
         name_index_add(row->unknown_statuses, status, status);
         report_warning(
@@ -125,21 +132,31 @@ static void row_read(const AbsenceRow *row, WallTime since)
         absences_add(&l->config->absences, &a, l->arena);
 }
 
+/* Sets the row's status, and returns whether the person is away. */
+static bool row_classify(AbsenceRow *row)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(1024);
+        const TitleWords status = title_words(row->cells[AWAY_STATUS], scratch);
+        const TitleWords kind = title_words(row->cells[AWAY_KIND], scratch);
+        row->status = title_says_cancelled(&kind) ? LEAVE_CANCELLED : leave_status_read(&status);
+        return row->status != LEAVE_CANCELLED && !title_says_at_work(&kind);
+}
+
 void absence_table_read(Loader *l, Text file, Text content, WallTime since)
 {
         static const CsvLayout layout = { "absences", AWAY_CSV, AWAY_COLUMNS, 1u << AWAY_FROM | 1u << AWAY_UNTIL,
                                           .keeps_misfits = true };
-        static const char not_taken[] = "cancelled|canceled|rejected|denied|declined|withdrawn|abgelehnt|storniert|"
-                                        "annule|refuse|cancelado|rechazado|rejeitado";
         NameIndex *statuses = name_index_new(l->scratch);
         CsvTable table;
         if (csv_read(l->scratch, file, content, &layout, l->tree->main, l->report, &table) < 0)
                 return;
         for (size_t i = 0; i < table.count; i++) {
-                const AbsenceRow row = { l, file, table.rows[i].line, table.rows[i].cells, table.date_order, statuses };
+                AbsenceRow row = {
+                        l, file, table.rows[i].line, table.rows[i].cells, table.date_order, .unknown_statuses = statuses
+                };
                 if (table.rows[i].fault)
                         skipped_row_report(&row, table.rows[i].fault);
-                else if (!spelling_is_one_of(row.cells[AWAY_STATUS], not_taken))
+                else if (row_classify(&row))
                         row_read(&row, since);
         }
 }

@@ -39,26 +39,35 @@ static int64_t member_day_number(const JsonValue *object, const char *name)
                                                                      : 0;
 }
 
+static TextList member_texts(const JsonValue *object, const char *name, Arena *arena)
+{
+        const JsonValue *list = json_get(object, text_from(name));
+        if (json_count(list) == 0)
+                return (TextList){ 0 };
+        Text *texts = arena_array(arena, Text, json_count(list));
+        size_t count = 0;
+        for (JsonWalk walk = json_walk(list); json_next(&walk);)
+                texts[count++] = json_text(walk.value);
+        return (TextList){ texts, count };
+}
+
 /* An old record may have reserved IDs. */
 static KnownPerson entry_read(const JsonValue *o, Arena *arena)
 {
-        const JsonValue *former = json_get(o, TEXT("former_ids"));
-        Text *ids = arena_array(arena, Text, json_count(former) + 1);
-        size_t count = 0;
-        for (JsonWalk walk = json_walk(former); json_next(&walk);)
-                ids[count++] = json_text(walk.value);
         return (KnownPerson){ member_text(o, "key"),
                               id_avoid_reserved(member_text(o, "id")),
                               member_text(o, "name"),
                               member_text(o, "email"),
                               id_avoid_reserved(member_text(o, "manager")),
                               id_avoid_reserved(member_text(o, "director")),
-                              { ids, count },
+                              member_texts(o, "former_ids", arena),
                               member_day_number(o, "first_day"),
                               member_day_number(o, "last_day"),
                               member_day_number(o, "dropped_day"),
                               json_get(o, TEXT("row")),
-                              json_is_true(json_get(o, TEXT(INACTIVE_KEY))) };
+                              json_is_true(json_get(o, TEXT(INACTIVE_KEY))),
+                              member_texts(o, "former_names", arena),
+                              member_texts(o, "former_addresses", arena) };
 }
 
 static int entry_order(const void *left, const void *right)
@@ -340,8 +349,75 @@ typedef enum MatchBasis {
         SAME_ID_AND_ADDRESS,
         SAME_ADDRESS,
         SAME_ID,
+        /* The remaining ones apply if both the ID and the address have changed. */
+        STATED_FORMER_ID,
+        SAME_NAME,
+        SAME_GIVEN_NAME_AND_FIRST_DAY,
         MATCH_BASIS_MAX,
 } MatchBasis;
+
+/* Maps from one identifying detail to the ID, in the previous file and in the new one. */
+typedef struct DetailIndex {
+        NameIndex *before, *after;
+} DetailIndex;
+
+/* Returns the detail that this basis compares, or an absent text. */
+static Text identifying_detail(Arena *arena, MatchBasis basis, Text name, int64_t first_day)
+{
+        if (basis == SAME_NAME)
+                return name;
+        if (first_day <= 0 || text_is_empty(name))
+                return TEXT_NONE;
+        return arena_textf(arena, "%lld," TEXT_F, (long long)first_day, TEXT_ARG(given_name(name)));
+}
+
+static DetailIndex detail_index_build(const Loader *l, MatchBasis basis)
+{
+        const Roster *roster = &l->config->roster;
+        const DetailIndex index = { name_index_new(l->scratch), name_index_new(l->scratch) };
+        for (const KnownPerson *k = l->known->all; k < l->known->all + l->known->count; k++)
+                if (k->dropped_day == 0)
+                        name_index_add(index.before, identifying_detail(l->scratch, basis, k->name, k->first_day),
+                                       k->id);
+        for (size_t i = 0; i < roster->person_count; i++) {
+                const Person *p = &roster->persons[i];
+                name_index_add(index.after, identifying_detail(l->scratch, basis, p->name, l->person_rows[i].first_day),
+                               p->id);
+        }
+        return index;
+}
+
+static bool cell_has_changed(const KnownPerson *k, const RosterRow *row, size_t column)
+{
+        const Text before = member_text(k->row, row->l->known->columns[column].name), after = row->cells[column];
+        return before.len > 0 && after.len > 0 && !names_match(before, after);
+}
+
+/* Returns whether the row differs from the entry in a way that a new ID and address do not explain. A manager who was
+ * renumbered too is no such difference. */
+static bool row_suggests_namesake(const KnownPerson *k, const RosterRow *row)
+{
+        if (row->first_day != k->first_day)
+                return true;
+        if (cell_has_changed(k, row, PERSON_MANAGER) && roster_knows_person(row->l, k->manager))
+                return true;
+        return cell_has_changed(k, row, PERSON_PHONE) || cell_has_changed(k, row, PERSON_UNIT) ||
+               cell_has_changed(k, row, PERSON_COUNTRY) || cell_has_changed(k, row, PERSON_TIME_ZONE);
+}
+
+/* Finds the entry whose row p's row has replaced in this very load, if nobody else in either file has their detail. */
+static KnownPerson *replaced_entry_find(const Loader *l, const Person *p, MatchBasis basis, DetailIndex index)
+{
+        const RosterRow *row = &l->person_rows[p - l->config->roster.persons];
+        const Text detail = identifying_detail(l->scratch, basis, p->name, row->first_day);
+        if (!name_index_find(index.after, detail).data)
+                return NULL;
+        KnownPerson *k = entry_of_id(l->known, name_index_find(index.before, detail));
+        if (!k || entry_has_left(l->known, k) || row_suggests_namesake(k, row))
+                return NULL;
+        /* Two joiners may well share a first day, and one of them may have withdrawn. */
+        return basis == SAME_NAME || k->first_day < l->known->today ? k : NULL;
+}
 
 /* Finds the previous entry of a person whose ID has changed, by email address. `addresses` indexes the new file. */
 static KnownPerson *renumbered_find(const Loader *l, const Person *p, const NameIndex *addresses)
@@ -429,6 +505,66 @@ static void entries_match(Loader *l, Person *persons, MatchBasis basis, Employme
         }
 }
 
+/* A matched entry must not have a row of its own any more. */
+static void replaced_entries_match(Loader *l, Person *persons, MatchBasis basis)
+{
+        const Person *end = persons + l->config->roster.person_count;
+        DetailIndex index = { 0 };
+        for (const Person *p = persons; p < end && l->known->count > 0; p++) {
+                if (p->key.data || !is_representative_row(l, p))
+                        continue;
+                const RosterRow *row = &l->person_rows[p - persons];
+                if (basis != STATED_FORMER_ID && !index.before)
+                        index = detail_index_build(l, basis);
+                KnownPerson *k = basis == STATED_FORMER_ID ? entry_of_id(l->known, row->cells[PERSON_FORMER_ID])
+                                                           : replaced_entry_find(l, p, basis, index);
+                if (!k || k->match || roster_knows_person(l, k->id))
+                        continue;
+                k->match = p;
+                identity_set(l, persons, p, k);
+        }
+}
+
+/* Returns the earlier values and the previous one, without the current value of the person `id`, and those that others use. */
+static TextList former_values(const Loader *l, TextList earlier, Text previous, Text current, Text id,
+                              const NameIndex *in_use)
+{
+        Text *values = NULL;
+        size_t count = 0;
+        for (size_t i = 0; i <= earlier.count; i++) {
+                const Text value = i < earlier.count ? earlier.texts[i] : previous;
+                const bool is_taken = name_index_has(in_use, value) && !text_equal(name_index_find(in_use, value), id);
+                if (text_is_empty(value) || names_match(value, current) || is_taken)
+                        continue;
+                values = values ?: arena_array(l->arena, Text, earlier.count + 1);
+                values[count++] = arena_text(l->arena, value);
+        }
+        return (TextList){ values, count };
+}
+
+/* A former name or address ends for good once somebody else has it, because tables may then mean that person. */
+static void former_names_set(const Loader *l, Person *persons, const NameIndex *addresses)
+{
+        const Roster *roster = &l->config->roster;
+        NameIndex *names = name_index_new(l->scratch);
+        for (size_t i = 0; i < roster->person_count; i++)
+                name_index_add(names, persons[i].name, persons[i].id);
+        for (const KnownPerson *k = l->known->all; k < l->known->all + l->known->count; k++) {
+                /* A wholly different name is a successor's, who has taken over an ID and a mailbox. */
+                if (!k->match || names_share_no_word(l->scratch, k->name, k->match->name))
+                        continue;
+                const TextList former_names =
+                        former_values(l, k->former_names, k->name, k->match->name, k->match->id, names);
+                const TextList former_addresses =
+                        former_values(l, k->former_addresses, k->email, k->match->email, k->match->id, addresses);
+                for (size_t i = roster_first_row(roster, k->match->id);
+                     i < roster->person_count && text_equal(persons[i].id, k->match->id); i++) {
+                        persons[i].former_names = former_names;
+                        persons[i].former_addresses = former_addresses;
+                }
+        }
+}
+
 static bool name_and_address_have_changed(const KnownPerson *previous, const Person *p)
 {
         const bool has_both_names = p->name.len > 0 && previous->name.len > 0;
@@ -441,9 +577,12 @@ void known_people_match(Loader *l, Person *persons)
         NameIndex *addresses = name_index_new(l->scratch);
         for (const Person *p = persons; p < end; p++)
                 name_index_add(addresses, p->email, p->id);
-        for (MatchBasis basis = 0; basis < MATCH_BASIS_MAX; basis++)
+        for (MatchBasis basis = 0; basis <= SAME_ID; basis++)
                 for (Employment employment = 0; employment < EMPLOYMENT_MAX; employment++)
                         entries_match(l, persons, basis, employment, addresses);
+        for (MatchBasis basis = STATED_FORMER_ID; basis < MATCH_BASIS_MAX; basis++)
+                replaced_entries_match(l, persons, basis);
+        former_names_set(l, persons, addresses);
         for (const Person *p = persons; p < end; p++) {
                 const KnownPerson *previous = is_representative_row(l, p) ? entry_of_id(l->known, p->id) : NULL;
                 if (!p->key.data)
@@ -461,6 +600,14 @@ void known_people_match(Loader *l, Person *persons)
 
 /* ---- the next record -------------------------------------------------------------------------------------------- */
 
+static void texts_write(JsonWriter *w, const char *name, TextList list)
+{
+        json_field_open(w, name, '[');
+        for (size_t i = 0; i < list.count; i++)
+                json_put_text(w, list.texts[i]);
+        json_close(w, ']');
+}
+
 static void entry_write_open(JsonWriter *w, const KnownPerson *k)
 {
         json_open(w, '{');
@@ -468,10 +615,7 @@ static void entry_write_open(JsonWriter *w, const KnownPerson *k)
                      J_TEXT("manager", k->manager), J_TEXT("director", k->director),
                      J_INTEGER("first_day", k->first_day), J_INTEGER("last_day", k->last_day),
                      J_INTEGER("dropped_day", k->dropped_day));
-        json_field_open(w, "former_ids", '[');
-        for (size_t i = 0; i < k->former_ids.count; i++)
-                json_put_text(w, k->former_ids.texts[i]);
-        json_close(w, ']');
+        texts_write(w, "former_ids", k->former_ids);
 }
 
 static void person_write(const Loader *l, const Person *p, JsonWriter *w)
@@ -479,6 +623,10 @@ static void person_write(const Loader *l, const Person *p, JsonWriter *w)
         const RosterRow *row = &l->person_rows[p - l->config->roster.persons];
         entry_write_open(w, &(KnownPerson){ p->key, p->id, p->name, p->email, p->manager, p->director, p->former_ids,
                                             row->first_day, row->last_day });
+        if (p->former_names.count > 0)
+                texts_write(w, "former_names", p->former_names);
+        if (p->former_addresses.count > 0)
+                texts_write(w, "former_addresses", p->former_addresses);
         if (!l->known->ignores_status)
                 json_field_bool(w, INACTIVE_KEY, row->is_inactive);
         json_field_open(w, "row", '{');
@@ -516,6 +664,7 @@ static const Roster *leavers_roster_build(const Loader *l)
                 persons = arena_grow(l->arena, persons, leavers->person_count, &capacity, sizeof(Person));
                 persons[leavers->person_count++] = (Person){ .id = arena_text(l->arena, leaver_unique_id(l, k)),
                                                              .name = arena_text(l->arena, k->name),
+                                                             .email = arena_text(l->arena, k->email),
                                                              .manager = arena_text(l->arena, k->manager),
                                                              .director = arena_text(l->arena, k->director),
                                                              .key = arena_text(l->arena, k->key) };

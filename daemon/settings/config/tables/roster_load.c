@@ -44,7 +44,7 @@ static const CsvColumn PERSON_CSV[PERSON_COLUMNS] = {
         [PERSON_LANGUAGE] = { "language", false, "language tag, such as en or pt-BR" },
         [PERSON_MANAGER] = { "manager", false, "person or group that receives escalations",
                              "manager id|manager email|reports to|supervisor" },
-        [PERSON_DIRECTOR] = { "director", false, "person or group above the manager" },
+        [PERSON_DIRECTOR] = { "director", false, "person or group above the manager; without one, steps for the director go to the manager's manager" },
         [PERSON_DELEGATE] = { "delegate", false, "person or group that covers absences" },
         [PERSON_UNIT] = { "unit", false,
                           "unit for reports; if it is defined in units, it also sets the time zone, hours and holidays" },
@@ -54,6 +54,9 @@ static const CsvColumn PERSON_CSV[PERSON_COLUMNS] = {
                              "holiday calendar that replaces the unit's; de or Germany selects holidays/de.ics" },
         [PERSON_HOLIDAYS] = { "holidays", false, "additional .ics files of days off" },
         [PERSON_CHAT_NAME] = { "chat_name", false, "username or ID in the chat service, for mentions and for Mattermost's direct messages" },
+        [PERSON_FORMER_ID] = { "former_id", false,
+                               "the person's previous ID; needed only if the ID and the email address change at once",
+                               "previous id" },
         [PERSON_STATUS] = { "status", false, "a value such as Terminated, Inactive or No means that the person has left, unless until is set",
                             "employment status|employee status|worker status|account status|active status|active|"
                             "is active|enabled|account enabled|mitarbeiterstatus|beschäftigungsstatus|aktiv|estado|"
@@ -307,6 +310,12 @@ static void row_days_read(RosterRow *row, DateOrder order)
         row->last_day = cell_day(row, from + 1, order, DAY_MAX, known ? known->last_day : DAY_MAX);
         if (row->first_day <= row->last_day)
                 return;
+        /* An export keeps the last day of somebody who was hired again. */
+        const Text status = row->list == LIST_PEOPLE ? row->cells[PERSON_STATUS] : TEXT_NONE;
+        if (status.len > 0 && !employment_status_is_inactive(status)) {
+                row->last_day = DAY_MAX;
+                return;
+        }
         if (!known) {
                 row->fault = "\"until\" is earlier than \"from\"";
                 return;
@@ -551,13 +560,15 @@ static Text party_resolve(const RosterRow *row, size_t column, Text written)
 {
         Loader *l = row->l;
         const char *name = LISTS[row->list].columns[column].name;
-        Text id = roster_resolve(&l->config->roster, written);
+        Text id = roster_resolve_in_table(&l->config->roster, written);
         if (!id.data) {
                 written = common_name(written, l->arena);
                 id = roster_resolve(&l->config->roster, written);
         }
         if (id.data || l->people_are_incomplete)
                 return id.data ? id : written;
+        if (row->list == LIST_TERRITORIES && roster_resolve_with_leavers(&l->config->roster, written).data) /* see config/vacancies.h */
+                return written;
         const char *effect = row->list == LIST_TERRITORIES ? TO_CATCH_ALL : "";
         if (roster_is_ambiguous(&l->config->roster, written))
                 row_fault(row, "%s %s matches several people; use the exact ID%s", name, quoted(l, written), effect);

@@ -933,6 +933,19 @@ const char *const schema_migrations[] = {
 
         /* version 38 */
         "ALTER TABLE improvement ADD COLUMN scoped_by TEXT;",
+
+        /* version 39 */
+        "ALTER TABLE counted_ids ADD COLUMN entry_bytes INTEGER NOT NULL DEFAULT 8;"
+        "ALTER TABLE response ADD COLUMN versions TEXT;"
+        "ALTER TABLE review ADD COLUMN versions TEXT;"
+        "DELETE FROM problem_log WHERE name = 'response_id_conflict' OR name = 'customer_id_shared';"
+        "CREATE TABLE stored_webhook ("
+        " number INTEGER PRIMARY KEY,"
+        " topic TEXT NOT NULL,"
+        " received_at INTEGER NOT NULL,"
+        " bytes INTEGER NOT NULL," /* of the value, so that a sum need not read the values */
+        " key TEXT NOT NULL,"
+        " value BLOB NOT NULL) STRICT;",
 };
 /* clang-format on */
 

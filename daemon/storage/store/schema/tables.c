@@ -108,7 +108,7 @@ static const Column CASES[] = {
         { OF(Case, state), SELDOM, WORD(case_state_text, CASE_STATE_MAX), .least = CASE_OPEN, .back = "state",
           MEANS = "open, contacted or closed" },
         { OF(Case, mode), SELDOM, WORD(case_mode_text, MODE_MAX), .back = "mode",
-          MEANS = "the route's live, shadow or control; too-old: older than max_age; unit: opened by a control "
+          MEANS = "the route's live, shadow or control; too-old: too late for an alert; unit: opened by a control "
                   "chart" },
         { OF(Case, severity), SELDOM, WORD(severity_text, SEVERITY_MAX), .back = "severity",
           MEANS = "low, normal, high, critical: the highest of its responses" },
@@ -342,6 +342,7 @@ static const Column RESPONSE[] = {
         { OF(ResponseRow, is_withdrawn), MEANS = "1: no longer flagged after an edit" },
         { OF(ResponseRow, changed_at) },
         { AS("item", ResponseRow, place.item), MEANS = "index in a batched record, from 0" },
+        { OF(ResponseRow, versions), PERSONAL },
 };
 
 /* What is needed of an event is taken out of its JSON where an analyst waits for it, instead of being written twice. */
@@ -521,6 +522,7 @@ static const Column REVIEW[] = {
         { AS("submitted_at", ReviewRow, response.submitted_at) },
         { AS("submitted_note", ReviewRow, response.submitted_note), WORD(submitted_note, SUBMITTED_NOTE_MAX) },
         { AS("fields", ReviewRow, response.fields), PERSONAL },
+        { AS("versions", ReviewRow, response.versions), PERSONAL },
 };
 
 static const Column PROMOTER[] = {
@@ -860,12 +862,22 @@ static const Column NAME[] = { { .name = "text", OURS } };
 static const Column COUNTED_IDS[] = {
         { OF(CountedIds, position) },
         { KEPT(COLUMN_BYTES, "entries", CountedIds, entries), OURS },
+        { OF(CountedIds, entry_bytes) },
 };
 
 static const Column QUOTATION[] = {
         { OF(Quotation, case_number) },
         { OF(Quotation, channel), OURS },
         { OF(Quotation, sequence) },
+};
+
+static const Column STORED_WEBHOOK[] = {
+        { KEPT(COLUMN_NUMBER, "number", StoredWebhook, row) },
+        { OF(StoredWebhook, topic), OURS },
+        { OF(StoredWebhook, received_at) },
+        { OF(StoredWebhook, bytes) },
+        { OF(StoredWebhook, key), PERSONAL },
+        { KEPT(COLUMN_BYTES, "value", StoredWebhook, value), PERSONAL },
 };
 
 static const Column NUMBER[] = { { .name = "number", .kind = COLUMN_INTEGER } };
@@ -959,6 +971,7 @@ const Table store_tables[] = {
         { TABLE(POLL, "poll", PollRow, "poll") },
         { TABLE(POLL_ITEM, "poll_item", PollItemRow, "polled item") },
         { TABLE(QUOTATION, "quotation", Quotation, "quotation") },
+        { TABLE(STORED_WEBHOOK, "stored_webhook", StoredWebhook, "stored webhook"), .is_large = true },
         { TABLE(RULE_HISTORY, "rule_history", RuleHistoryRow, "rule set") },
         { TABLE(DISCARDED, "discarded", Text, "mark") },
         { TABLE(FUNNEL, "funnel", Text, "count") },

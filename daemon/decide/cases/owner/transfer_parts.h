@@ -1,0 +1,23 @@
+/* transfer_parts.h - the parts of a transfer. Code outside this folder uses cases/transfer.h instead. */
+#pragma once
+
+#include "cases/owners.h"
+
+/* assignment.c: each function may replace the owner, and records the result and its reason in the event. */
+/* Returns the owner, or their substitute if they are away. */
+Party owner_cover(Txn *tx, Party owner, CaseEvent *event);
+/* Replaces a group with the member whose turn it is, unless its members claim their cases. */
+int owner_choose_member(Txn *tx, const Subject *s, Party *owner, CaseEvent *event) MUST_CHECK;
+/* Returns the owner, or their delegate if a day off leaves too little time before the deadline. An owner who is the
+ * event's author is at work. */
+Party owner_cover_day_off(Txn *tx, const Subject *s, Party owner, CaseEvent *event);
+/* Counts a new case, or gives it to somebody who has room for it. Sets *ret_waits if nobody has. */
+int owner_apply_budget(Txn *tx, const Subject *s, Party *owner, CaseEvent *event, bool *ret_waits) MUST_CHECK;
+
+/* work_transfer.c */
+/* Completes an event that changes the owner: the former owner's items move or end, as their kind says. */
+int work_move_with_case(Txn *tx, const Subject *s, CaseEvent *event) MUST_CHECK;
+
+/* former_owner.c */
+/* Notifies whoever loses an unclosed case by this event. */
+void former_owner_notify(const Txn *tx, const Subject *s, CaseEvent *event);
