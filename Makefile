@@ -43,8 +43,8 @@ LIB_LDLIBS = $(eval LIB_LDLIBS := $$(shell pkg-config --libs $$(filter-out -l%,$
 # One -I for each group of modules, so that an #include names only the module: "case/case.h".
 INCLUDES := $(addprefix -I,include $(filter-out include/service,$(wildcard include/*)))
 
-# Ours come first, so that what a packager says counts.
-OWN_FLAGS := -std=gnu11 -D_GNU_SOURCE -DCLOSEDLOOP_VERSION='"$(VERSION)"' $(INCLUDES) -I$(B)
+# Ours come first, so that what a packager says counts. gnu2x is C23, under the name that Debian 12's compilers also know.
+OWN_FLAGS := -std=gnu2x -D_GNU_SOURCE -DCLOSEDLOOP_VERSION='"$(VERSION)"' $(INCLUDES) -I$(B)
 SOURCE_FLAGS = $(OWN_FLAGS) $(LIB_CFLAGS)
 CODE_FLAGS = $(WARNINGS) -fPIE -fno-plt -fstack-protector-strong -fstack-clash-protection $(LTO) $(INSTRUMENT) \
         $(if $(SAN),-fno-omit-frame-pointer -fno-sanitize-recover=all -DCLOSEDLOOP_SANITIZED) $(CPPFLAGS) $(CFLAGS) $(EXTRA_CFLAGS)

@@ -265,7 +265,7 @@ static size_t encode(uint32_t c, char bytes[4])
 static void every_code_point_but_surrogates_is_one_character(void **state UNUSED)
 {
         for (uint32_t c = 0; c < 0x110000; c++) {
-                char bytes[8] = "....!!!!";
+                char bytes[] = "....!!!!";
                 size_t len = encode(c, bytes);
                 bool is_surrogate = c >= 0xd800 && c <= 0xdfff;
                 Text rest = { bytes, 8 };
