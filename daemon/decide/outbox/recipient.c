@@ -412,6 +412,18 @@ TextList recipient_operators(Txn *tx)
         return staff_with_delegates(&staff, others.texts, others.count, tx->arena);
 }
 
+/* Returns whether the message asks for an open item, and if so sets *ret to who has that item at `at`. */
+static bool requested_work_find(const Txn *tx, const Subject *s, const Delivery *row, WallTime at, Work *ret)
+{
+        const FollowUp *f = subject_case(s) && delivery_asks_for_work(row) ? delivery_work(&s->c, row) : NULL;
+        if (!f)
+                return false;
+        Staff staff = txn_staff(tx);
+        staff.now = at;
+        *ret = work_of(&s->c, f, &staff, tx->arena);
+        return true;
+}
+
 /* A request to do an item goes to whoever acts on it, and so waits if the item does. */
 static Handling absence_handling(Txn *tx, const Subject *s, const Delivery *row, CoverWhy cover, WallTime at)
 {
@@ -538,12 +550,9 @@ DayOffCover recipient_day_off_cover(Txn *tx, const Subject *s, const Delivery *r
  * substitute of a group need not be that of its member. */
 static Text first_choice(Txn *tx, const Subject *s, const Delivery *row, Text meant, WallTime at)
 {
-        const FollowUp *f = subject_case(s) && delivery_asks_for_work(row) ? delivery_work(&s->c, row) : NULL;
-        if (!f)
+        Work work;
+        if (!requested_work_find(tx, s, row, at, &work))
                 return meant;
-        Staff staff = txn_staff(tx);
-        staff.now = at;
-        const Work work = work_of(&s->c, f, &staff, tx->arena);
         return work.assignee.group && work.acting.person ? work.acting.person->id : meant;
 }
 
@@ -628,12 +637,9 @@ static Addressing addressing_for_successors(Txn *tx, const Subject *s, const Del
 
 bool recipient_work_is_covered(Txn *tx, const Subject *s, const Delivery *row, Text person, WallTime at)
 {
-        const FollowUp *f = subject_case(s) && delivery_asks_for_work(row) ? delivery_work(&s->c, row) : NULL;
-        if (!f)
+        Work work;
+        if (!requested_work_find(tx, s, row, at, &work))
                 return false;
-        Staff staff = txn_staff(tx);
-        staff.now = at;
-        const Work work = work_of(&s->c, f, &staff, tx->arena);
         return work.cover == COVER_AWAY && text_equal(party_id(work.assignee), person);
 }
 

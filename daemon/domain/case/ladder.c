@@ -738,6 +738,22 @@ StepList ladder_refit(const LadderScene *scene, const Case *c, AlertState alert,
 
 /* ---- the start of a retry ---------------------------------------------------------------------------------------- */
 
+WallTime ladder_early_retry_time(const LadderScene *scene, const Case *c, WallTime tried_at)
+{
+        const Hours *hours = party_hours(scene->owner);
+        const Zone *zone = party_zone(scene->owner);
+        const bool was_retry = wall_is_set(c->retry_at) && !wall_before(tried_at, c->retry_at) &&
+                               !text_is(c->last_attempt_result, "bounced");
+        if (was_retry || c->appointments > 0 || !wall_before(tried_at, c->window_ends_at))
+                return WALL_NONE;
+        const Span left = hours_between(hours, zone, tried_at, c->window_ends_at);
+        if (left.us < MIN_OF(SPAN_HOUR.us / 2, delay_nominal(scene->policy->window).us / 4))
+                return WALL_NONE;
+        const Span wait = { left.us - MIN_OF(left.us / 2, SPAN_HOUR.us) };
+        const WallTime at = hours_next_open(hours, zone, hours_add(hours, zone, tried_at, wait));
+        return wall_before(at, ladder_pause_end(scene)) ? at : WALL_NONE;
+}
+
 static WallTime retry_notice_end(const LadderScene *scene, WallTime starts_at)
 {
         const WallTime at_work = hours_next_open(party_hours(scene->owner), party_zone(scene->owner), starts_at);

@@ -43,6 +43,10 @@ bool step_is_about_the_owner(const Step *s);
 /* When an attempt's pause ends: the policy's delay in the owner's hours, from now. */
 WallTime ladder_pause_end(const LadderScene *scene);
 
+/* A pause may end after the deadline, so one retry is due before it, in working hours. Returns its time after an attempt
+ * at tried_at. Unset: the retry is due when the pause ends. */
+WallTime ladder_early_retry_time(const LadderScene *scene, const Case *c, WallTime tried_at);
+
 /* May a customer be kept waiting for an appointment until then? */
 bool ladder_allows_appointment(const LadderScene *scene, WallTime at);
 

@@ -158,27 +158,6 @@ static int asked_find(Txn *tx, Subject *s, const CaseEvent *event)
         return MIN_OF(count, 0);
 }
 
-/* A pause may end after the deadline; one retry is due before it, in working hours. A dead number or address leaves
- * nothing to wait for. Unset: the retry is due when the pause ends. */
-static WallTime retry_time(const Txn *tx, const Subject *s, const CaseEvent *event)
-{
-        const Hours *hours = party_hours(s->scene.owner);
-        const Zone *zone = party_zone(s->scene.owner);
-        const WallTime tried_at = case_event_done_at(event), due_at = s->c.window_ends_at;
-        if (text_is(event->result, "bounced"))
-                return tx->now;
-        const bool was_retry = wall_is_set(s->c.retry_at) && !wall_before(tried_at, s->c.retry_at) &&
-                               !text_is(s->c.last_attempt_result, "bounced");
-        if (was_retry || s->c.appointments > 0 || !wall_before(tried_at, due_at))
-                return WALL_NONE;
-        const Span left = hours_between(hours, zone, tried_at, due_at);
-        if (left.us < MIN_OF(SPAN_HOUR.us / 2, delay_nominal(s->policy->window).us / 4))
-                return WALL_NONE;
-        const Span wait = { left.us - MIN_OF(left.us / 2, SPAN_HOUR.us) };
-        const WallTime at = hours_next_open(hours, zone, hours_add(hours, zone, tried_at, wait));
-        return wall_before(at, ladder_pause_end(&s->scene)) ? at : WALL_NONE;
-}
-
 int resolve_attempt(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
         StepList tells = news(tx, s, act, MESSAGE_CLAIMED);
@@ -190,7 +169,8 @@ int resolve_attempt(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         const int r = bounce_record(tx, s, event);
         if (r < 0 || s->c.state != CASE_OPEN)
                 return r;
-        event->retry_at = retry_time(tx, s, event);
+        const bool has_bounced = text_is(event->result, "bounced"); /* A dead number or address leaves nothing to wait for. */
+        event->retry_at = has_bounced ? tx->now : ladder_early_retry_time(&s->scene, &s->c, case_event_done_at(event));
         Case waiting = s->c;
         if (takes && s->c.mode == MODE_LIVE) /* as if the steps had waited for them all along */
                 waiting.steps = ladder_retarget(&s->scene, &s->c, false, tx->arena);
