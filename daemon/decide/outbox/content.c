@@ -42,6 +42,13 @@ static Text follow_up_assignee_name(const Subject *s, const Case *c, const Deliv
         return party_is_somebody(keeper) ? party_name(keeper) : TEXT_NONE;
 }
 
+/* Returns when the owner would next be reminded if she recorded an attempt now. */
+static WallTime next_reminder_time(const Subject *s, const Case *c)
+{
+        const WallTime retry_at = ladder_early_retry_time(&s->scene, c, s->scene.now);
+        return wall_is_set(retry_at) ? retry_at : ladder_pause_end(&s->scene);
+}
+
 static void about_add_case(const Txn *tx, const Subject *s, const Case *c, About *about)
 {
         Arena *arena = s->memory;
@@ -63,7 +70,7 @@ static void about_add_case(const Txn *tx, const Subject *s, const Case *c, About
         about->manager_name = manager_name(tx, &s->scene);
         about->told_at = c->told_at;
         if (c->state == CASE_OPEN)
-                about->next_at = ladder_pause_end(&s->scene);
+                about->next_at = next_reminder_time(s, c);
 }
 
 /* Returns why the message goes to somebody else than it was meant for. */

@@ -141,7 +141,7 @@ static const Step *winner_for(StepList decided, Text recipient)
         for (const Step *s = decided.items; s < decided.items + decided.count; s++) {
                 bool is_stronger = !winner || (winner->message != MESSAGE_ALERT &&
                                                (s->message == MESSAGE_ALERT || s->rung >= winner->rung));
-                if (is_stronger && !is_news(s) && text_equal(s->recipient, recipient))
+                if (is_stronger && s->rung != RUNG_NONE && text_equal(s->recipient, recipient))
                         winner = s;
         }
         return winner;
@@ -152,7 +152,7 @@ static void winner_tell(CaseWork *w, StepList decided, const Step *winner)
         Buffer b = buffer_in(w->arena);
         JsonWriter collapsed = json_writer(&b);
         for (const Step *s = decided.items; s < decided.items + decided.count; s++) {
-                if (s == winner || is_news(s) || !text_equal(s->recipient, winner->recipient))
+                if (s == winner || s->rung == RUNG_NONE || !text_equal(s->recipient, winner->recipient))
                         continue;
                 if (b.len == 0)
                         json_open(&collapsed, '[');
@@ -232,6 +232,9 @@ static void ladder_climb(CaseWork *w, StepList steps)
                 if (is_news(s)) {
                         w->next.news_at = w->event->at;
                         if (!recipient_gets_alert(w, decided, s->recipient))
+                                tell_add(w, s, -1, wall_since(w->event->at, s->due_at), TEXT_NONE);
+                } else if (step_is_retry_reminder(s)) {
+                        if (!winner_for(decided, s->recipient) && !event_asks(w, s->recipient))
                                 tell_add(w, s, -1, wall_since(w->event->at, s->due_at), TEXT_NONE);
                 } else if (winner_for(decided, s->recipient) == s && !event_asks(w, s->recipient)) {
                         winner_tell(w, decided, s);

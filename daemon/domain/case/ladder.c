@@ -536,7 +536,12 @@ static StepList ladder_wait(const LadderScene *scene, const Case *c, WallTime un
 
 StepList ladder_pause(const LadderScene *scene, const Case *c, WallTime until, Arena *arena)
 {
-        return ladder_wait(scene, c, until, false, arena);
+        const StepList all = ladder_wait(scene, c, until, false, arena);
+        StepList kept = { all.items, 0 };
+        for (size_t i = 0; i < all.count; i++)
+                if (!step_is_retry_reminder(&all.items[i]))
+                        kept.items[kept.count++] = all.items[i];
+        return kept;
 }
 
 StepList ladder_hold_reminders(const LadderScene *scene, const Case *c, WallTime until, Arena *arena)
@@ -563,6 +568,8 @@ static WallTime step_limit(const LadderScene *scene, const Case *c, const Step *
 {
         const Hours *hours = party_hours(scene->owner);
         const Zone *zone = party_zone(scene->owner);
+        if (step_is_retry_reminder(s))
+                return scene->window_ends_at;
         if (s->rung >= scene->policy->rung_count) /* an update */
                 return wall_add(scene->now, SPAN_HOUR);
         const Rung *rung = &scene->policy->ladder[s->rung];
@@ -752,6 +759,16 @@ WallTime ladder_early_retry_time(const LadderScene *scene, const Case *c, WallTi
         const Span wait = { left.us - MIN_OF(left.us / 2, SPAN_HOUR.us) };
         const WallTime at = hours_next_open(hours, zone, hours_add(hours, zone, tried_at, wait));
         return wall_before(at, ladder_pause_end(scene)) ? at : WALL_NONE;
+}
+
+void ladder_add_retry_reminder(const LadderScene *scene, WallTime retry_at, StepList *steps, Arena *arena)
+{
+        if (!wall_is_set(retry_at) || !wall_before(scene->now, retry_at))
+                return;
+        Plan p = { .scene = scene, .arena = arena, .kept_for_later = steps->count };
+        const Step reminder = { .rung = RUNG_NONE, .why = RECIPIENT_OWNER, .message = MESSAGE_REMINDER, .due_at = retry_at };
+        (void)plan_party(&p, scene->owner, reminder, true);
+        steps_append(steps, p.list, arena);
 }
 
 static WallTime retry_notice_end(const LadderScene *scene, WallTime starts_at)

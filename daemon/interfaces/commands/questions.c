@@ -262,6 +262,8 @@ static Text step_reason(Request *q, const Policy *policy, const Step *s)
                 return text_from(FOLLOW_UPS[s->message]);
         if (s->rung == RUNG_NONE && s->message == MESSAGE_WINDOW_MISSED)
                 return TEXT("the deadline has passed; escalation follows later");
+        if (step_is_retry_reminder(s))
+                return TEXT("the next attempt is due");
         if (!policy || s->rung >= policy->rung_count)
                 return TEXT_NONE;
         const Rung *rung = &policy->ladder[s->rung];

@@ -33,10 +33,12 @@ static bool step_read(const JsonValue *array, Step *ret)
         int64_t rung, occurrence, why, message, due, again = 0;
         Text recipient = json_text(json_at(array, 4));
         bool is_news = integer_at(array, 3, MESSAGE_MAX - 1, &message) && message == MESSAGE_JOINED;
-        if (!integer_at(array, 0, is_news ? RUNG_NONE : RUNGS_MAX - 1, &rung) ||
+        if (!integer_at(array, 0, RUNG_NONE, &rung) ||
             !integer_at(array, 1, is_news ? INT32_MAX : UINT16_MAX, &occurrence) ||
             !integer_at(array, 2, RECIPIENT_KIND_MAX - 1, &why) || !integer_at(array, 3, MESSAGE_MAX - 1, &message) ||
             !recipient.data || !json_integer(json_at(array, 5), &due))
+                return false;
+        if (rung == RUNG_NONE && !is_news && message != MESSAGE_REMINDER)
                 return false;
         if (json_count(array) > 6 && !json_integer(json_at(array, 6), &again))
                 return false;

@@ -116,7 +116,7 @@ static inline bool event_kind_is_final(EventKind kind)
         return kind == EVENT_MESSAGE || kind == EVENT_UNSUBSCRIBE || kind == EVENT_UNBLOCK;
 }
 
-/* Of an update (MESSAGE_JOINED), which waits among the steps, too, and belongs to no rung. */
+/* Of an update (MESSAGE_JOINED) and of a retry's reminder, which wait among the steps and belong to no rung. */
 enum { RUNG_NONE = RUNGS_MAX };
 
 /* One message that the ladder still owes: (epoch,) rung, recipient, occurrence. Decided steps leave the list. */
@@ -130,6 +130,11 @@ typedef struct Step {
         WallTime again_at; /* in a DUE event: when the next occurrence would be; unset: does not repeat */
         bool is_in_summary; /* in a forecast: it is a line of the daily summary */
 } Step;
+
+static inline bool step_is_retry_reminder(const Step *s)
+{
+        return s->rung == RUNG_NONE && s->message == MESSAGE_REMINDER;
+}
 
 static inline bool step_is_escalation(const Step *s)
 {

@@ -47,10 +47,13 @@ WallTime ladder_pause_end(const LadderScene *scene);
  * at tried_at. Unset: the retry is due when the pause ends. */
 WallTime ladder_early_retry_time(const LadderScene *scene, const Case *c, WallTime tried_at);
 
+/* Adds the owner's reminder of such a retry to the steps, unless retry_at is unset or has come. */
+void ladder_add_retry_reminder(const LadderScene *scene, WallTime retry_at, StepList *steps, Arena *arena);
+
 /* May a customer be kept waiting for an appointment until then? */
 bool ladder_allows_appointment(const LadderScene *scene, WallTime at);
 
-/* The waiting steps, none before `until`. */
+/* The waiting steps, none before `until`. The reminder of an earlier retry ends. */
 StepList ladder_pause(const LadderScene *scene, const Case *c, WallTime until, Arena *arena);
 
 /* Likewise, but only the owner's reminders wait. */
