@@ -523,7 +523,11 @@ bool ladder_allows_appointment(const LadderScene *scene, WallTime at)
 
 static StepList ladder_wait(const LadderScene *scene, const Case *c, WallTime until, bool only_reminders, Arena *arena)
 {
-        StepList list = steps_copy(c->steps, 0, arena);
+        StepList list = { arena_array(arena, Step, c->steps.count + 1), 0 };
+        for (size_t i = 0; i < c->steps.count; i++)
+                if (!step_is_retry_reminder(&c->steps.items[i]))
+                        list.items[list.count++] = c->steps.items[i];
+
         for (size_t i = 0; i < list.count; i++) {
                 Message message = list.items[i].message;
                 if (only_reminders ? message == MESSAGE_REMINDER
@@ -536,12 +540,7 @@ static StepList ladder_wait(const LadderScene *scene, const Case *c, WallTime un
 
 StepList ladder_pause(const LadderScene *scene, const Case *c, WallTime until, Arena *arena)
 {
-        const StepList all = ladder_wait(scene, c, until, false, arena);
-        StepList kept = { all.items, 0 };
-        for (size_t i = 0; i < all.count; i++)
-                if (!step_is_retry_reminder(&all.items[i]))
-                        kept.items[kept.count++] = all.items[i];
-        return kept;
+        return ladder_wait(scene, c, until, false, arena);
 }
 
 StepList ladder_hold_reminders(const LadderScene *scene, const Case *c, WallTime until, Arena *arena)
@@ -761,9 +760,12 @@ WallTime ladder_early_retry_time(const LadderScene *scene, const Case *c, WallTi
         return wall_before(at, ladder_pause_end(scene)) ? at : WALL_NONE;
 }
 
-void ladder_add_retry_reminder(const LadderScene *scene, WallTime retry_at, StepList *steps, Arena *arena)
+void ladder_add_retry_reminder(const LadderScene *scene, const Case *c, WallTime retry_at, StepList *steps, Arena *arena)
 {
-        if (!wall_is_set(retry_at) || !wall_before(scene->now, retry_at))
+        if (c->mode != MODE_LIVE || !wall_is_set(retry_at) || !wall_before(scene->now, retry_at))
+                return;
+        const FollowUp *planned = follow_up_last(c->follow_ups, FOLLOW_UP_CALL);
+        if (planned && wall_before(scene->now, planned->due_at))
                 return;
         Plan p = { .scene = scene, .arena = arena, .kept_for_later = steps->count };
         const Step reminder = { .rung = RUNG_NONE, .why = RECIPIENT_OWNER, .message = MESSAGE_REMINDER, .due_at = retry_at };

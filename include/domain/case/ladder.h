@@ -47,8 +47,9 @@ WallTime ladder_pause_end(const LadderScene *scene);
  * at tried_at. Unset: the retry is due when the pause ends. */
 WallTime ladder_early_retry_time(const LadderScene *scene, const Case *c, WallTime tried_at);
 
-/* Adds the owner's reminder of such a retry to the steps, unless retry_at is unset or has come. */
-void ladder_add_retry_reminder(const LadderScene *scene, WallTime retry_at, StepList *steps, Arena *arena);
+/* Adds the owner's reminder of such a retry to the steps, unless retry_at is unset or has come. A planned call or an
+ * appointment takes its place. */
+void ladder_add_retry_reminder(const LadderScene *scene, const Case *c, WallTime retry_at, StepList *steps, Arena *arena);
 
 /* May a customer be kept waiting for an appointment until then? */
 bool ladder_allows_appointment(const LadderScene *scene, WallTime at);

@@ -4,7 +4,7 @@ import re
 
 from .company import GROUP
 from .messages import ESCALATIONS, REQUESTS, case_number
-from .open_work import TIMED_CALLS
+from .open_work import TIMED_CALLS, actors
 from .queues import work_entries
 from .roles import FORWARDING
 
@@ -54,7 +54,11 @@ def earliest_escalation(case, work, message):
 
 def is_forwarded(model, case, work, reader):
     """A message that cannot be delivered goes to a substitute, but the work stays where it is."""
-    roles, who = model.roles, model.assignee(case, work)
+    meant = {model.assignee(case, work)} | actors(model, case, work)
+    return any(is_forwarded_from(model.roles, case, who, reader) for who in meant)
+
+
+def is_forwarded_from(roles, case, who, reader):
     is_unreachable = any(roles.is_rejected(other, FORWARDING) for other in roles.acting_for(who) - {None, GROUP, reader})
     return is_unreachable and reader in roles.acting_for(who, since=FORWARDING) | roles.acting_for(who, case.owner, FORWARDING)
 

@@ -180,8 +180,7 @@ int resolve_attempt(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 if (s->c.appointments > 0) /* the wait for one may be longer */
                         event->paused_until = wall_later(event->paused_until, s->c.paused_until);
                 event_steps(event, ladder_pause(&s->scene, &waiting, event->paused_until, tx->arena));
-                if (s->c.mode == MODE_LIVE)
-                        ladder_add_retry_reminder(&s->scene, event->retry_at, &event->steps, tx->arena);
+                ladder_add_retry_reminder(&s->scene, &s->c, event->retry_at, &event->steps, tx->arena);
         } else {
                 if (tx->now.us < s->c.paused_until.us) /* the last pause is not over yet */
                         event->paused_until = s->c.paused_until;

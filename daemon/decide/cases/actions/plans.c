@@ -1,6 +1,7 @@
 /* plans.c - what was planned, agreed or promised becomes an event of the case; so does "not mine". */
 #include "case/call_progress.h"
 #include "case/resolution_history.h"
+#include "case/work.h"
 #include "cases/actions.h"
 #include "outbox/customer.h"
 #include "store/events.h"
@@ -38,7 +39,7 @@ static bool due_is_ahead(const Txn *tx, Act *act, CaseEvent *event)
 static bool has_plan(const Case *c)
 {
         for (size_t i = 0; i < c->follow_ups.count; i++)
-                if (c->follow_ups.items[i].kind == FOLLOW_UP_CALL && !c->follow_ups.items[i].is_appointment)
+                if (follow_up_kind(&c->follow_ups.items[i]) == WORK_PLANNED_CALL && follow_up_is_open(c, &c->follow_ups.items[i]))
                         return true;
         return false;
 }

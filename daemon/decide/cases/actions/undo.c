@@ -269,11 +269,11 @@ static int ladder_resume(Txn *tx, Subject *s, const Past *p, const Messages *m, 
         s->scene.window_ends_at = back->window_ends_at;
         StepList steps = waiting.steps.count > 0 ? ladder_retarget(&s->scene, &waiting, true, tx->arena)
                                                  : ladder_plan(&s->scene, tx->arena);
-        if (wall_before(back->retry_at, back->paused_until))
-                ladder_add_retry_reminder(&s->scene, back->retry_at, &steps, tx->arena);
         const WallTime snoozed_until = reminders_snoozed_until(back);
         if (wall_before(tx->now, snoozed_until) && text_equal(event->owner, back->owner))
                 steps = ladder_hold_reminders(&s->scene, &(Case){ .steps = steps }, snoozed_until, tx->arena);
+        if (wall_before(back->retry_at, back->paused_until))
+                ladder_add_retry_reminder(&s->scene, back, back->retry_at, &steps, tx->arena);
         bool knows =
                 alert == ALERT_ACCEPTED && text_equal(event->owner, before->owner) && text_equal(event->owner, had);
         if (past_event(p, event->undoes)->kind == EVENT_ASSIGN && text_equal(event->owner, before->owner))
