@@ -15,9 +15,7 @@ enum {
         ROWS_MAX = 256
 };
 
-/* Queues a forwarded copy, unless its recipient has or will get the message already. A message that returns to an
- * earlier recipient reuses its dropped row, which has the same key. */
-static int copy_enqueue_unless_duplicate(Txn *tx, Delivery *copy)
+int outbox_reuse_copy(Txn *tx, const Delivery *copy)
 {
         Delivery *rows = NULL, *dropped = NULL, *fallback = NULL;
         const Channel *channel = outbox_first_channel(tx, copy);
@@ -27,7 +25,7 @@ static int copy_enqueue_unless_duplicate(Txn *tx, Delivery *copy)
                 if (!delivery_is_same_notification(&rows[i], copy))
                         continue;
                 if (!delivery_has_ended_unsent(&rows[i]))
-                        return 0;
+                        return 1;
                 /* If this channel has failed, reuse the fallback channel's row. */
                 if (channel && text_equal(rows[i].channel, channel->name))
                         dropped = rows[i].state == DELIVERY_DROPPED ? &rows[i] : fallback;
@@ -35,11 +33,12 @@ static int copy_enqueue_unless_duplicate(Txn *tx, Delivery *copy)
                         fallback = &rows[i];
         }
         if (!dropped)
-                return count < 0 ? count : outbox_enqueue_plain(tx, copy);
+                return MIN_OF(count, 0);
         /* The pause keeps a message that is passed to and fro from occupying the writer. */
         const WallTime at = wall_later(tx->now, wall_add(wall_earlier(dropped->ended_at, tx->now), SPAN_MINUTE));
         delivery_restart(dropped, tx->now);
-        return outbox_entry_release(tx, dropped, HOLD_UNASKED) ?: outbox_postpone(tx, dropped, at);
+        const int r = outbox_entry_release(tx, dropped, HOLD_UNASKED) ?: outbox_postpone(tx, dropped, at);
+        return r < 0 ? r : 1;
 }
 
 /* Queues the decision's copies. Nobody gets a copy about their own action. */
@@ -54,15 +53,16 @@ static int copies_enqueue(Txn *tx, const Delivery *row, const Addressing *decisi
                 if (count < 0)
                         return count;
         }
-        int r = 0;
         for (size_t i = 0; i < decision->copy_count; i++) {
                 if (count > 0 && text_equal(cause->event.by, decision->copies[i].recipient))
                         continue;
-                r = copy_enqueue_unless_duplicate(tx, &decision->copies[i]);
+                int r = outbox_reuse_copy(tx, &decision->copies[i]);
+                if (r == 0)
+                        r = outbox_enqueue_plain(tx, &decision->copies[i]);
                 if (r < 0)
                         return r;
         }
-        return r;
+        return 0;
 }
 
 static int decision_apply(Txn *tx, const Subject *s, Delivery *row, const Addressing *decision)

@@ -263,6 +263,14 @@ static StepList role_holders(const LadderScene *scene, const Case *c, const Deli
         return holders;
 }
 
+static bool steps_include(StepList steps, Text recipient)
+{
+        for (size_t i = 0; i < steps.count; i++)
+                if (text_equal(steps.items[i].recipient, recipient))
+                        return true;
+        return false;
+}
+
 /* Returns whether the role that the message is for has passed from `meant` to others, and if so sets *ret to them. */
 static bool role_has_moved(Txn *tx, const Subject *s, const Delivery *row, Text meant, StepList *ret)
 {
@@ -283,10 +291,7 @@ static bool role_has_moved(Txn *tx, const Subject *s, const Delivery *row, Text 
                 return false;
 
         *ret = role_holders(&scene, &s->c, row, role, tx->arena);
-        for (size_t i = 0; i < ret->count; i++)
-                if (text_equal(ret->items[i].recipient, meant))
-                        return false;
-        return true;
+        return !steps_include(*ret, meant);
 }
 
 /* ---- 2. ... or substitutes for that person? ---------------------------------------------------------------------- */
@@ -603,9 +608,8 @@ static bool forwarding_would_return(Txn *tx, const Subject *s, const Delivery *r
 static Addressing send_or_forward_decide(Txn *tx, const Subject *s, const Delivery *row, StepList readers,
                                          Text instead_of, WallTime at)
 {
-        for (size_t i = 0; i < readers.count; i++)
-                if (text_equal(readers.items[i].recipient, row->recipient))
-                        return (Addressing){ HANDLING_SEND };
+        if (steps_include(readers, row->recipient))
+                return (Addressing){ HANDLING_SEND };
         return forwarding_copies_make(tx, s, row, readers, instead_of, at);
 }
 
@@ -618,15 +622,12 @@ static void reason_set(const Txn *tx, Text cause, Addressing *decision)
                                               decision->copies[i].recipient);
 }
 
-/* Addresses a message whose role has passed from `meant` to the successors. They get the message, unless its kind is
- * not forwarded. */
+/* Replaces a message whose role has passed from `meant` to others with a copy for each of the readers, if any. */
 static Addressing addressing_for_successors(Txn *tx, const Subject *s, const Delivery *row, Text meant,
-                                            StepList successors, WallTime at)
+                                            StepList readers, WallTime at)
 {
-        const bool is_passed_on = RULES[row->message].if_role_moved == HANDLING_FORWARD;
-        const StepList readers = is_passed_on ? successors : (StepList){ 0 };
-        Addressing decision = send_or_forward_decide(tx, s, row, readers, TEXT_NONE, tx->now);
-        if (decision.handling == HANDLING_SEND || forwarding_would_return(tx, s, row, &decision, at))
+        Addressing decision = forwarding_copies_make(tx, s, row, readers, TEXT_NONE, tx->now);
+        if (forwarding_would_return(tx, s, row, &decision, at))
                 return (Addressing){ HANDLING_SEND };
 
         decision.has_role_moved = true;
@@ -694,11 +695,16 @@ Addressing recipient_address(Txn *tx, const Subject *s, const Delivery *row, Wal
                 return (Addressing){ HANDLING_SEND };
 
         /* A substitute's copy is still meant for the person whom they replace. */
-        const Text meant = row->instead_of.data ? row->instead_of : row->recipient;
+        Text meant = row->instead_of.data ? row->instead_of : row->recipient;
         const bool has_role = subject_case(s) && !row->changes.data;
         StepList successors;
-        if (has_role && role_has_moved(tx, s, row, meant, &successors))
-                return addressing_for_successors(tx, s, row, meant, successors, at);
+        if (has_role && role_has_moved(tx, s, row, meant, &successors)) {
+                const bool is_passed_on = RULES[row->message].if_role_moved == HANDLING_FORWARD;
+                const StepList readers = is_passed_on ? successors : (StepList){ 0 };
+                if (!steps_include(readers, row->recipient))
+                        return addressing_for_successors(tx, s, row, meant, readers, at);
+                meant = row->recipient; /* who has the role now, but may be away */
+        }
 
         if (is_substitute_copy_not_yet_due(tx, row, at))
                 return (Addressing){ HANDLING_SEND };

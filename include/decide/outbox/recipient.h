@@ -66,6 +66,9 @@ bool recipient_any_is_reachable(const Txn *tx, const Text *ids, size_t count);
 /* Applies recipient_decide() to a stored message. Returns 1 if it was dropped, postponed or forwarded, and 0 if it
  * is to be sent. */
 int outbox_readdress(Txn *tx, Subject *s, Delivery *row, WallTime at) MUST_CHECK;
+/* Returns 1 if the copy's recipient has or will get that message already, and 0 if it must be queued. A message that returns
+ * to an earlier recipient reuses its dropped row, which has the same key. */
+int outbox_reuse_copy(Txn *tx, const Delivery *copy) MUST_CHECK;
 /* Forwards a failed message to the substitute if its recipient has no channel left. From a daily summary, it
  * forwards the lines about other people's overdue work. */
 int outbox_forward_failed(Txn *tx, const Delivery *row) MUST_CHECK;

@@ -28,11 +28,13 @@ int history_loss_reports_list(Txn *tx, const Case *c, int32_t sequence, Delivery
 /* Has the reader been asked to do this item since that time, or will they be? A request that still waits for the
  * assignee counts if it will be passed on to whoever acts. So does any escalation of the item to the reader. */
 int history_work_is_known_to(const Txn *tx, const Case *c, const Work *work, Text reader, WallTime since) MUST_CHECK;
-/* Did somebody else give the reader this item, and has only a substitute had the messages about it? */
-int history_work_was_missed_by(const Txn *tx, const Case *c, const Work *work, Text reader) MUST_CHECK;
+/* Did somebody else give the reader this item, and will only a substitute have had a message about it by that time? */
+int history_work_was_missed_by(const Txn *tx, const Case *c, const Work *work, Text reader, WallTime by) MUST_CHECK;
+/* Lists the requests for this item that wait for the working hours of the assignee's substitute, and returns their count. */
+int history_waiting_copies_list(const Txn *tx, const Case *c, const Work *work, Text assignee, Delivery **ret) MUST_CHECK;
 /* Did the message that first asked for this item arrive only after it was due, or never, and no other in its place? */
 int history_request_was_late(const Txn *tx, const Case *c, const Work *work) MUST_CHECK;
-/* Has this request for help been sent to the reader, or will it be? */
+/* Has the reader received this request for help? */
 int history_help_was_asked_of(const Txn *tx, const Case *c, const FollowUp *request, Text reader) MUST_CHECK;
 /* Lists that request's messages to anybody, and returns their count. */
 int history_help_requests_list(const Txn *tx, const Case *c, const FollowUp *request, Delivery **ret) MUST_CHECK;

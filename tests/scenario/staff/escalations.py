@@ -39,6 +39,9 @@ def check_managers_have_heard(model, zone):
             person = roles.last_rows[reader]
             if person.zone != zone or not person.works_today(model.now) or not roles.working_channels(reader):
                 continue
+            manager = roles.manager(who)
+            if roles.is_rejected(manager) and not roles.is_absent(manager) and not roles.last_rows[manager].works_today(model.now):
+                continue  # nothing is sent to the manager today, so the daemon may not know of the fault
             work.mornings[reader] += 1
             limit = MORNINGS_TO_REPEAT if work.informed and work.kind != "call" else MORNINGS
             if work.mornings[reader] >= limit and (work.kind == "call" or is_in_this_summary(model, case, work, who)):

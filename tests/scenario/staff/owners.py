@@ -71,10 +71,12 @@ class OwnerCheck:
 
     def after_transfer(self, case, who, by=""):
         """An open case is covered as a new one is, unless the person takes it themselves."""
-        tenure = self.present(who)
         if case.state != "open" or who == by:
             return {Tenure(who)}
-        return {replace(tenure, owner=self.after_days_off(tenure.owner, case.work["call"].due))}
+        return {self.covered_on_days_off(case, self.present(who))}
+
+    def covered_on_days_off(self, case, tenure):
+        return replace(tenure, owner=self.after_days_off(tenure.owner, case.work["call"].due)) if case.state == "open" else tenure
 
     def step(self, case):
         """A step has reassigned the case, which still has its former owner. The oracle does not work out when."""
@@ -99,7 +101,7 @@ class OwnerCheck:
         """Returns the tenures that may follow this one now. If a substitute is away, the regular owner is the first choice."""
         roles, who = self.roles, tenure.owner
         if case.state != "closed" and roles.has_left(who):
-            return self.after_departure(case)
+            return {self.covered_on_days_off(case, successor) for successor in self.after_departure(case)}
         if case.state != "open" or not roles.is_absent(who) or case.can_wait_until(roles.back_at(who)):
             return {tenure}
         regular = tenure.covers_for if tenure.covers_for and not roles.has_left(tenure.covers_for) else who

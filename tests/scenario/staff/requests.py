@@ -1,10 +1,11 @@
 """A message asks only for open work that its reader's queue asks for now, and agrees with that queue. No escalation is early."""
 
 import re
+from functools import partial
 
 from .company import GROUP
 from .messages import ESCALATIONS, REQUESTS, case_number
-from .open_work import TIMED_CALLS, actors
+from .open_work import TIMED_CALLS, awaits_return
 from .queues import work_entries
 from .roles import FORWARDING
 
@@ -54,13 +55,10 @@ def earliest_escalation(case, work, message):
 
 def is_forwarded(model, case, work, reader):
     """A message that cannot be delivered goes to a substitute, but the work stays where it is."""
-    meant = {model.assignee(case, work)} | actors(model, case, work)
-    return any(is_forwarded_from(model.roles, case, who, reader) for who in meant)
-
-
-def is_forwarded_from(roles, case, who, reader):
-    is_unreachable = any(roles.is_rejected(other, FORWARDING) for other in roles.acting_for(who) - {None, GROUP, reader})
-    return is_unreachable and reader in roles.acting_for(who, since=FORWARDING) | roles.acting_for(who, case.owner, FORWARDING)
+    roles, who = model.roles, model.assignee(case, work)
+    acting_for = partial(roles.acting_for, who, is_covered=awaits_return(roles, who, work))
+    is_unreachable = any(roles.is_rejected(other, FORWARDING) for other in acting_for() - {None, GROUP, reader})
+    return is_unreachable and reader in acting_for(since=FORWARDING) | acting_for(case.owner, FORWARDING)
 
 
 def check_agreement(model, message, entries):

@@ -105,21 +105,23 @@ class Roles:
 
     def substitute(self, who, but=None):
         """Who gets the open cases of this absent person or group. None: all are away."""
-        for other in self.chain(who, but, knows_removed=False)[1:]:
+        for other in self.chain(who, None if but == who else but, knows_removed=False)[1:]:
             is_delegate = other not in (self.manager(who), self.last_rows[who].director, CATCH_ALL)
             if not self.is_absent(other) and not (is_delegate and self.is_off_next(other)):
                 return other
         return None
 
-    def find_acting_for(self, who, but=None, since=0 * HOUR):
-        """Everybody who may get a message for this person or group. `but` does not stand in: the message is about their work."""
+    def find_acting_for(self, who, but=None, since=0 * HOUR, is_covered=False):
+        """Everybody who may get a message for this person or group. `but` does not stand in: the message is about their work.
+
+        is_covered: a substitute has the work, although the absence may have ended."""
         found = set()
         if who == GROUP:
             found = {other for member in MEMBERS for other in self.acting_for(member)}
         for other in self.chain(who, but):
             found |= {other, self.day_off_delegate(other)}
             works = all(map(self.last_rows[other].works_today, (self.now, self.now + 7 * HOUR)))  # after 17:00, tomorrow counts too
-            is_skipped = other != who and self.company.covers_days_off and not works
+            is_skipped = is_covered if other == who else self.company.covers_days_off and not works
             if not (is_skipped or self.is_absent(other) or self.is_rejected(other, since)):
                 break
         lacks_manager = self.is_absent(who) and self.has_removed_manager(who)

@@ -2,6 +2,7 @@
 
 #include "case/delivery_key.h"
 #include "outbox/outbox.h"
+#include "outbox/recipient.h"
 #include "store/case_scan.h"
 #include "store/events.h"
 #include "txn/history.h"
@@ -60,9 +61,11 @@ static int notice_enqueue(Txn *tx, int64_t case_number, const Work *work, const 
                 r = help_request_quote(tx, &s, work->follow_up);
         }
         if (r >= 0)
+                r = outbox_reuse_copy(tx, &notice);
+        if (r == 0)
                 r = outbox_enqueue(tx, &s, &s.c, &notice);
         subject_done(&s);
-        return r;
+        return MIN_OF(r, 0);
 }
 
 static int work_announce(Txn *tx, const Case *c, const Work *work, const Staff *staff)
@@ -81,6 +84,21 @@ static int work_announce(Txn *tx, const Case *c, const Work *work, const Staff *
         return 0;
 }
 
+/* An assignee who is back before the substitute starts work need not wait for that. */
+static int waiting_copies_return(Txn *tx, const Case *c, const Work *work)
+{
+        Delivery *copies;
+        const int count = history_waiting_copies_list(tx, c, work, work->assignee.person->id, &copies);
+        if (count <= 0)
+                return count;
+
+        CLEANUP(subject_done) Subject s = { 0 };
+        int r = subject_load(tx, c->number, false, &s);
+        for (int i = 0; i < count && r >= 0; i++)
+                r = outbox_readdress(tx, &s, &copies[i], tx->now);
+        return MIN_OF(r, 0);
+}
+
 /* Tells an assignee who acts again of an item that only their substitute has heard of. */
 static int missed_work_announce(Txn *tx, const Case *c, const Work *work, const Staff *staff)
 {
@@ -90,13 +108,16 @@ static int missed_work_announce(Txn *tx, const Case *c, const Work *work, const 
                 return 0;
         if (absence_at(staff->absences, assignee->id, staff->now))
                 return 0;
-        const int was_missed = history_work_was_missed_by(tx, c, work, assignee->id);
-        if (was_missed <= 0)
-                return was_missed;
+        const int r = waiting_copies_return(tx, c, work);
+        if (r < 0)
+                return r;
 
         const Step reader = { .recipient = assignee->id,
                               .message = work_rules(work->kind)->announcement,
                               .due_at = hours_next_open(&assignee->hours, assignee->zone, tx->now) };
+        const int was_missed = history_work_was_missed_by(tx, c, work, assignee->id, reader.due_at);
+        if (was_missed <= 0)
+                return was_missed;
         return notice_enqueue(tx, c->number, work, &reader, tx->now);
 }
 

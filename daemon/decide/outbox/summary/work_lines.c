@@ -157,6 +157,8 @@ static int escalated_call_add(SummaryDraft *draft, const Delivery *step)
         const Work own = work_of(&s.c, NULL, &draft->staff, tx->arena);
         if (own.kind != WORK_CALL || !own.is_overdue)
                 return 0;
+        if (step->instead_of.data && !reader_covers_manager(draft, step->instead_of, own.assignee))
+                return 0; /* The reader may only have got one message that was rejected. */
         if (recipient_address(tx, &s, step, tx->now).handling == HANDLING_SEND)
                 work_add(draft, &s.c, &own, (ReaderRole){ step->why, step->instead_of });
         return 0;

@@ -58,12 +58,13 @@ static bool is_request_to_substitute(const HistoryQuery *query, const Delivery *
 
 static bool is_request_to_reader(const HistoryQuery *query, const Delivery *row)
 {
-        return is_request_for_item(query, row) && is_on_its_way_to_reader(query, row);
+        const bool comes_later = row->state == DELIVERY_PENDING && wall_before(query->before, row->due_at);
+        return is_request_for_item(query, row) && is_on_its_way_to_reader(query, row) && !comes_later;
 }
 
-int history_work_was_missed_by(const Txn *tx, const Case *c, const Work *work, Text reader)
+int history_work_was_missed_by(const Txn *tx, const Case *c, const Work *work, Text reader, WallTime by)
 {
-        const HistoryQuery query = { tx, c, reader, .work = work };
+        const HistoryQuery query = { tx, c, reader, .before = by, .work = work };
         const int was_passed_on = history_has(&query, is_request_to_substitute);
         if (was_passed_on <= 0)
                 return was_passed_on;
@@ -72,6 +73,17 @@ int history_work_was_missed_by(const Txn *tx, const Case *c, const Work *work, T
                 return was_news;
         const int was_told = history_has(&query, is_request_to_reader);
         return was_told < 0 ? was_told : !was_told;
+}
+
+static bool waits_for_substitute(const HistoryQuery *query, const Delivery *row)
+{
+        const bool is_waiting = row->state == DELIVERY_PENDING && wall_before(query->tx->now, row->due_at);
+        return is_waiting && text_equal(row->instead_of, query->reader) && is_request_for_item(query, row);
+}
+
+int history_waiting_copies_list(const Txn *tx, const Case *c, const Work *work, Text assignee, Delivery **ret)
+{
+        return history_select(&(HistoryQuery){ tx, c, assignee, .work = work }, waits_for_substitute, ret);
 }
 
 int history_request_was_late(const Txn *tx, const Case *c, const Work *work)
@@ -102,7 +114,8 @@ int history_help_requests_list(const Txn *tx, const Case *c, const FollowUp *req
 
 static bool asks_reader_for_help(const HistoryQuery *query, const Delivery *row)
 {
-        return is_help_request(query, row) && is_on_its_way_to_reader(query, row);
+        return is_help_request(query, row) && text_equal(row->recipient, query->reader) &&
+               row->state == DELIVERY_ACCEPTED;
 }
 
 int history_help_was_asked_of(const Txn *tx, const Case *c, const FollowUp *request, Text reader)
