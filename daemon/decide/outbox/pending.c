@@ -34,7 +34,12 @@ int outbox_postpone(Txn *tx, Delivery *row, WallTime until)
 /* It is looked at daily, because they may return sooner. */
 int outbox_await_return(Txn *tx, Delivery *row)
 {
-        const WallTime back_at = absence_ends(session_absences(tx->session), row->recipient, tx->now);
+        const AbsenceList absences = session_absences(tx->session);
+        WallTime back_at = absence_ends(absences, row->recipient, tx->now);
+        if (row->instead_of.data)
+                back_at = wall_later(back_at, absence_ends(absences, row->instead_of, tx->now));
+        if (!wall_before(tx->now, back_at)) /* A message that stayed due would be fetched again without end. */
+                back_at = wall_add(tx->now, SPAN_MINUTE);
         return outbox_postpone(tx, row, wall_earlier(back_at, wall_add(tx->now, SPAN_DAY)));
 }
 

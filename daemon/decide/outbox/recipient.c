@@ -123,7 +123,7 @@ static const KindRule RULES[MESSAGE_MAX] = {
         [MESSAGE_SHIFT]              = { HANDLING_DROP, HANDLING_SEND },
         [MESSAGE_DID_YOU_MEET]       = { HANDLING_DROP, HANDLING_WAIT },
         [MESSAGE_HOW_IT_ENDED]       = { HANDLING_FORWARD, HANDLING_WAIT },
-        [MESSAGE_COMMITMENT_SETTLED] = { HANDLING_SEND, HANDLING_FORWARD },
+        [MESSAGE_COMMITMENT_SETTLED] = { WORK },
         [MESSAGE_HANDED_OVER]        = { HAND_OVER },
         [MESSAGE_APPOINTMENT]        = { HAND_OVER },
         [MESSAGE_COMMITMENT]         = { HAND_OVER },
@@ -173,10 +173,10 @@ static Party item_assignee(Txn *tx, const Case *c, const FollowUp *f)
         return work_of(c, f, &staff, tx->arena).assignee;
 }
 
-/* Returns the assignee of the work that the message is about. */
+/* Returns the assignee of the work that the message is about. News of a colleague's task is for the case's owner. */
 static Party message_assignee(Txn *tx, const Subject *s, const Delivery *row)
 {
-        const FollowUp *f = delivery_follow_up(&s->c, row);
+        const FollowUp *f = row->message == MESSAGE_COMMITMENT_SETTLED ? NULL : delivery_follow_up(&s->c, row);
         return f ? item_assignee(tx, &s->c, f) : case_owner_or_successor(tx, s);
 }
 
@@ -229,6 +229,8 @@ static Role message_role(const Txn *tx, const Case *c, const Delivery *row, bool
                 return ROLE_NONE;
         if (row->message == MESSAGE_TOO_OLD)
                 return ROLE_CATCH_ALL;
+        if (row->message == MESSAGE_COMMITMENT_SETTLED && row->why != RECIPIENT_OWNER)
+                return ROLE_NONE; /* They had the task, or had asked for it. */
         if (delivery_is_to_assignee(row) || open_help_request(c, row))
                 return ROLE_ASSIGNEE;
 
@@ -466,10 +468,11 @@ static Handling cover_handling(Txn *tx, const Subject *s, const Delivery *row, C
         if (row->why == RECIPIENT_INFORM ||
             (group_has(peers, row->recipient) && !staff_is_away(&staff, (Party){ .group = peers })))
                 return HANDLING_DROP;
-        if (!is_owner_alert(row->message, row->why))
-                return if_away;
+        const bool is_alert = is_owner_alert(row->message, row->why);
+        if ((is_alert || row->message == MESSAGE_JOINED) && case_waits_for_absent_owner(&s->c, staff.absences, at))
+                return HANDLING_WAIT;
         /* Otherwise the case is still the absent owner's only if nobody can substitute. */
-        return case_waits_for_absent_owner(&s->c, staff.absences, at) ? HANDLING_WAIT : HANDLING_SEND;
+        return is_alert ? HANDLING_SEND : if_away;
 }
 
 static Addressing forwarding_copies_make(Txn *tx, const Subject *s, const Delivery *row, StepList readers,
@@ -545,6 +548,8 @@ DayOffCover recipient_day_off_cover(Txn *tx, const Subject *s, const Delivery *r
         LadderScene scene = s->scene;
         original.recipient = meant;
         scene.owner = message_assignee(tx, s, row);
+        if (recipient_cover_reason(tx, meant, at) == COVER_AWAY) /* The absence has a substitute of its own. */
+                return (DayOffCover){ .at = WALL_NEVER };
         const DayOffCover cover = ladder_day_off_cover(&scene, &original, at);
         return cover.delegate && recipient_message_cover_reason(tx, row, cover.delegate->id, cover.at) == COVER_NONE
                        ? cover

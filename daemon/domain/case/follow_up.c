@@ -37,6 +37,9 @@ static Party keeper_of(const LadderScene *scene, const Case *c, const FollowUp *
         const Work work = work_of(c, f, &staff, arena);
         if (work.cover != COVER_AWAY || !work.assignee.person)
                 return work.assignee;
+        const WallTime back_at = absence_back_at(staff.absences, work.assignee.person->id, scene->now);
+        if (wall_before(back_at, in_their_hours(work.acting, scene->now))) /* The assignee is at work first. */
+                return work.assignee;
 
         Person *covered = arena_new_of(arena, Person);
         *covered = *work.assignee.person;
@@ -140,6 +143,8 @@ void follow_up_move(const LadderScene *scene, const FollowUp *f, Party keeper, A
                 moved.next_at = in_their_hours(keeper, wall_add(wall_later(f->due_at, scene->now), CALL_TAKES));
         else if (f->kind == FOLLOW_UP_COMMITMENT && wall_before(scene->now, f->due_at))
                 moved = overdue_schedule(&theirs, moved);
+        else if (overdue_applies(f) && wall_before(scene->now, f->notified_at)) /* The notice had not left yet. */
+                moved.next_at = ladder_delay_from(&theirs, scene->policy->least_notice, in_their_hours(keeper, scene->now));
         StepList tells = ladder_tell_owner(&theirs, follow_up_rules(f)->announcement, arena);
         for (size_t i = 0; i < event->steps.count && event->kind == EVENT_ASSIGN; i++) /* the hand-over lists it */
                 if (is_owner_alert(event->steps.items[i].message, event->steps.items[i].why))

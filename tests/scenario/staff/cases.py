@@ -63,6 +63,7 @@ class Case:
     work: dict = field(default_factory=dict)  # what has a deadline, by kind; a task by the sequence of its event
     plan: Work | None = None  # the planned call
     requests: dict = field(default_factory=dict)  # for help, by the sequence of their events
+    stepped_at: datetime | None = None  # when a step last reassigned it
     is_severe: bool = False
     has_declined_task: bool = False  # so a closed case's outcome may be questioned
     last_owners: tuple = ()  # the present one and the one before
@@ -147,7 +148,7 @@ class Case:
                 self.requests = {key: request for key, request in self.requests.items() if request.assignee != action.to}
                 self.requests[event["sequence"]] = Work("help", action.at, action.to, text=action.text, asker=action.who)
             case "plan":
-                self.is_appointment_replaced = self.appointment is not None and self.appointment <= action.at
+                self.is_appointment_replaced = self.last_appointment is not None and self.last_appointment <= action.at
                 self.plan = Work("plan", action.until, action.who)
             case "attempt":
                 self.attempts += 1

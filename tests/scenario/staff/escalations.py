@@ -42,6 +42,8 @@ def check_managers_have_heard(model, zone):
             manager = roles.manager(who)
             if roles.is_rejected(manager) and not roles.is_absent(manager) and not roles.last_rows[manager].works_today(model.now):
                 continue  # nothing is sent to the manager today, so the daemon may not know of the fault
+            if work.kind == "resolution" and roles.is_rejected(reader, since=model.now - work.due):
+                continue  # a rejected summary is sent again only by `retry --failed`, and the repeat may be weeks away
             work.mornings[reader] += 1
             limit = MORNINGS_TO_REPEAT if work.informed and work.kind != "call" else MORNINGS
             if work.mornings[reader] >= limit and (work.kind == "call" or is_in_this_summary(model, case, work, who)):

@@ -32,7 +32,10 @@ class LostWorkCheck:
 
     def message(self, message):
         reader = message["to"]
-        self.known |= {(reader, number) for number, _ in passages(message) if self.model.cases[number].owner == reader}
+        for case in (self.model.cases[number] for number, _ in passages(message)):
+            is_unasked = message["kind"] == "note" and self.model.is_silenced(case)  # the silence holds their alert
+            if case.owner == reader and not is_unasked:
+                self.known.add((reader, case.number))
         if message["kind"] == "handed-on":
             self.leavers_told.add(reader)
         elif message["kind"] == "claimed":
@@ -69,7 +72,8 @@ class LostWorkCheck:
         roles = self.roles
         if who not in roles.company.people or (roles.is_rejected(who, HOUR) and not roles.is_away(who)):
             return True
-        return roles.has_left(who) and roles.last_rows[who].channels == ROOM
+        usable = [channel for channel in roles.last_rows[who].channels.split() if not roles.rejects(channel, HOUR)]
+        return roles.has_left(who) and usable == [ROOM]
 
     def check_time(self, who, number, loss):
         roles, now = self.roles, self.model.now

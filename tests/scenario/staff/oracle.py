@@ -104,8 +104,10 @@ class Oracle:
         if action and action.customer == case.customer and record["event"] == EVENTS.get(action.verb, action.verb):
             del self.actions[record["line"]]
             self.action(case, replace(action, who=case.owner) if action.who == OWNER else action, record)
-        if record["by"] == "policy" and case.number not in self.accepted:
+        cause = self.accepted.get(case.number)
+        if record["by"] == "policy" and not (cause and cause.verb in ("complaint", "threat")):  # which may reroute it
             self.owners.step(case)
+            case.stepped_at = model.now
         if record["event"] in OPENING_EVENTS and case.previous.state != "open":
             case.change_owner(record["owner"] or case.owner)
         elif record["owner"]:

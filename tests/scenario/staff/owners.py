@@ -106,7 +106,7 @@ class OwnerCheck:
             return {tenure}
         regular = tenure.covers_for if tenure.covers_for and not roles.has_left(tenure.covers_for) else who
         if not roles.is_absent(regular):
-            return {Tenure(regular)}
+            return set(map(Tenure, self.members(case))) if regular == GROUP and roles.company.assign else {Tenure(regular)}
         substitute = roles.substitute(who)
         if substitute in case.given_away_by:
             substitute = roles.substitute(who, but=substitute) or substitute
@@ -128,7 +128,9 @@ class OwnerCheck:
         elif is_opened:
             self.expected[number] = self.after_opening(case, action.who)
         elif self.is_rerouted(case) and (case.owner != SPECIALIST or self.roles.is_absent(SPECIALIST)):
-            self.expected[number] = self.after_transfer(case, SPECIALIST)
+            rerouted = self.after_transfer(case, SPECIALIST)
+            if any(tenure.owner != case.owner for tenure in rerouted):  # otherwise nothing is transferred
+                self.expected[number] = rerouted
         elif case.owner == GROUP and action.who in MEMBERS and action.verb in ("attempt", "contact", "appointment"):
             needs_cover = case.state == "open" and self.roles.is_absent(action.who)
             self.expected[number] = {Tenure(GROUP if needs_cover else action.who)}

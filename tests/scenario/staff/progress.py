@@ -22,5 +22,6 @@ def check_progress(model, message):
                 model.fault(f"wording: \"{found[0]}\" is not true", message)
     if message["kind"] == "window-missed":
         case = model.cases[case_number(message)]
-        if case.appointments and not re.search("[Aa]ppointment", message["body"]):
+        has_moved_on = case.is_appointment_replaced and case.attempts > 0
+        if case.appointments and not has_moved_on and not re.search("[Aa]ppointment", message["body"]):
             model.fault("wording: an escalation does not say what became of the appointment", message)

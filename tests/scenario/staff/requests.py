@@ -49,8 +49,9 @@ def check_request(model, message):
 
 
 def earliest_escalation(case, work, message):
-    """An appointment postpones an escalation, but does not take back one that was already on its way."""
-    return case.call_by if work.kind == "call" and "This message was delayed" in message["body"] else work.due
+    """An appointment postpones an escalation, but does not take back one that was delayed, or waited for a substitute's hours."""
+    was_on_its_way = re.search("This message was delayed|You're covering for", message["body"])
+    return case.call_by if work.kind == "call" and was_on_its_way else work.due
 
 
 def is_forwarded(model, case, work, reader):

@@ -70,8 +70,11 @@ class Roles:
         return any(channel != ROOM for channel in self.working_channels(who))
 
     def is_rejected(self, who, since=0 * HOUR):
-        return who != GROUP and not self.working_channels(who, since) and all(
-            self.channel_faults[channel].verb != "outage" for channel in self.last_rows[who].channels.split())
+        return who != GROUP and all(self.rejects(channel, since) for channel in self.last_rows[who].channels.split())
+
+    def rejects(self, channel, since):
+        fault = self.channel_faults.get(channel)
+        return fault is not None and fault.verb != "outage" and self.now <= fault.until + since
 
     def delegate_on(self, who, day):
         """Who covers for this person on that day, if it is a day off."""
@@ -105,7 +108,7 @@ class Roles:
 
     def substitute(self, who, but=None):
         """Who gets the open cases of this absent person or group. None: all are away."""
-        for other in self.chain(who, None if but == who else but, knows_removed=False)[1:]:
+        for other in (other for other in self.chain(who, but, knows_removed=False) if other != who):
             is_delegate = other not in (self.manager(who), self.last_rows[who].director, CATCH_ALL)
             if not self.is_absent(other) and not (is_delegate and self.is_off_next(other)):
                 return other

@@ -32,7 +32,11 @@ def check_summary(model, message):
 
 
 def may_be_omitted(model, case, reader):
-    """A summary leaves out a silenced case, and one whose escalation the reader has received within the hour."""
+    """A summary leaves out a silenced case, and one whose escalation the reader has received within the hour.
+
+    A step that is due at the same instant may reassign the case after the summary was written."""
+    if case.stepped_at == model.now:
+        return True
     return model.is_silenced(case) or model.now - case.escalated_at.get(reader, START) <= HOUR
 
 

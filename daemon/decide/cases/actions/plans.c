@@ -1,7 +1,6 @@
 /* plans.c - what was planned, agreed or promised becomes an event of the case; so does "not mine". */
 #include "case/call_progress.h"
 #include "case/resolution_history.h"
-#include "case/work.h"
 #include "cases/actions.h"
 #include "outbox/customer.h"
 #include "store/events.h"
@@ -36,20 +35,12 @@ static bool due_is_ahead(const Txn *tx, Act *act, CaseEvent *event)
 
 /* ---- calls and appointments -------------------------------------------------------------------------------------- */
 
-static bool has_plan(const Case *c)
-{
-        for (size_t i = 0; i < c->follow_ups.count; i++)
-                if (follow_up_kind(&c->follow_ups.items[i]) == WORK_PLANNED_CALL && follow_up_is_open(c, &c->follow_ups.items[i]))
-                        return true;
-        return false;
-}
-
-/* Whoever means to call at three need not be reminded before; once, and not beyond the promise. */
+/* Whoever means to call at three need not be reminded before, but not beyond the deadline. */
 int resolve_plan(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
         if (!due_is_ahead(tx, act, event) || !is_told_of(s))
                 return 0;
-        if (s->c.state == CASE_OPEN && s->c.mode == MODE_LIVE && !has_plan(&s->c)) {
+        if (s->c.state == CASE_OPEN && s->c.mode == MODE_LIVE) {
                 WallTime until = wall_earlier(act->due, s->c.window_ends_at);
                 event_steps(event, ladder_hold_reminders(&s->scene, &s->c, until, tx->arena));
         }

@@ -2,6 +2,7 @@
 #include "case/delivery_key.h"
 #include "search.h"
 #include "txn/history.h"
+#include "txn/subject.h"
 
 static bool is_on_its_way_to_reader(const HistoryQuery *query, const Delivery *row)
 {
@@ -14,7 +15,10 @@ static bool will_be_passed_on(const HistoryQuery *query, const Delivery *row)
 {
         if (!party_includes(query->work->assignee, row->recipient))
                 return false;
-        const WallTime leaves_at = wall_later(row->due_at, query->tx->now);
+        const Person *recipient = txn_recipient(query->tx, row);
+        WallTime leaves_at = wall_later(row->due_at, query->tx->now);
+        if (row->list > 0 && recipient) /* An entry waits for its list. */
+                leaves_at = hours_next_open(&recipient->hours, recipient->zone, leaves_at);
         const bool is_away_then =
                 absence_until_return(session_absences(query->tx->session), row->recipient, leaves_at) != NULL;
         return is_away_then || query->work->cover == COVER_DAY_OFF;
@@ -52,8 +56,7 @@ static bool is_first_request_for_reader(const HistoryQuery *query, const Deliver
 
 static bool is_request_to_substitute(const HistoryQuery *query, const Delivery *row)
 {
-        const bool was_passed_on = row->state == DELIVERY_ACCEPTED && text_equal(row->instead_of, query->reader);
-        return was_passed_on && is_request_for_item(query, row);
+        return text_equal(row->instead_of, query->reader) && is_request_for_item(query, row);
 }
 
 static bool is_request_to_reader(const HistoryQuery *query, const Delivery *row)
