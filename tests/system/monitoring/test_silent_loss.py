@@ -242,11 +242,11 @@ def test_a_case_of_which_nobody_will_hear_for_weeks(env: Env):
 
 
 def test_an_alert_counts_although_the_surveys_clock_is_a_little_ahead(env: Env):
-    site = Survey(env).start()
-    site.kafka.produce_lines(site.topic, [raw_line(json.dumps(record("a")).encode(), at_ms=int(time.time() + 120) * 1000)], "--raw")
+    site = Survey(env).map(fields={"submitted": "at"}).start()
+    site.send([record("a", at=(datetime.now(UTC) + timedelta(minutes=4)).isoformat())])
     eventually(lambda: site.daemon.ctl("cases") and site.daemon.ctl("case", 1)["case"]["told_at"], "the owner is alerted")
     site.daemon.ctl("silence", "--customer", "c-a", "--until", "89 days", "--by", "joe", "--reason", "test")
-    site.daemon.ctl("assign", 1, "--to", "ben")
+    site.daemon.ctl("assign", 1, "--to", "ben", "--by", "ana")  # so that the first alert stays the only message
     assert "Nothing is missing" in site.run("audit")[1]
 
 
