@@ -548,8 +548,6 @@ DayOffCover recipient_day_off_cover(Txn *tx, const Subject *s, const Delivery *r
         LadderScene scene = s->scene;
         original.recipient = meant;
         scene.owner = message_assignee(tx, s, row);
-        if (recipient_cover_reason(tx, meant, at) == COVER_AWAY) /* The absence has a substitute of its own. */
-                return (DayOffCover){ .at = WALL_NEVER };
         const DayOffCover cover = ladder_day_off_cover(&scene, &original, at);
         return cover.delegate && recipient_message_cover_reason(tx, row, cover.delegate->id, cover.at) == COVER_NONE
                        ? cover
@@ -654,13 +652,15 @@ bool recipient_work_is_covered(Txn *tx, const Subject *s, const Delivery *row, T
 static Addressing addressing_for_person(Txn *tx, const Subject *s, const Delivery *row, Text meant, WallTime at)
 {
         const DayOffCover day_off = recipient_day_off_cover(tx, s, row, meant, at);
-        CoverWhy cover = day_off.delegate ? COVER_DAY_OFF : recipient_message_cover_reason(tx, row, meant, at);
-        if (cover == COVER_NONE && recipient_work_is_covered(tx, s, row, meant, at))
+        CoverWhy cover = recipient_message_cover_reason(tx, row, meant, at);
+        if (day_off.delegate && cover != COVER_AWAY) /* An absence has a substitute of its own. */
+                cover = COVER_DAY_OFF;
+        else if (cover == COVER_NONE && recipient_work_is_covered(tx, s, row, meant, at))
                 cover = COVER_AWAY;
         Step reader = { .recipient = meant, .why = row->why };
         Addressing decision;
 
-        if (day_off.delegate) {
+        if (cover == COVER_DAY_OFF) {
                 reader.recipient = day_off.delegate->id;
                 decision = send_or_forward_decide(tx, s, row, (StepList){ &reader, 1 }, meant, day_off.at);
                 /* The delegate may have fallen ill since the copy was made, and still be back before `meant`. */
