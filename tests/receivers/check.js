@@ -12,12 +12,13 @@ const modules = process.argv[2];
 const need = (name) => require(path.join(modules, "node_modules", name));
 const Ajv = need("ajv/dist/2020").default;
 const cards = need("adaptivecards/dist/adaptivecards.js");
-const { marked } = need("marked");
 const discord = need("discord-markdown-parser");
-const { Parser } = need("htmlparser2");
 const { simpleParser } = need("mailparser");
 const { Webhook } = need("standardwebhooks");
 const { Kafka } = need("cloudevents");
+// ES modules, which Node.js 18 cannot require(). They are imported before the first record is read.
+const load = (name) => import(require.resolve(name, { paths: [modules] }));
+let marked, Parser;
 
 class Fault extends Error {}
 function claim(condition, what) {
@@ -395,6 +396,7 @@ async function check(record) {
 }
 
 (async () => {
+  [{ marked }, { Parser }] = await Promise.all(["marked", "htmlparser2"].map(load));
   for await (const line of readline.createInterface({ input: process.stdin, crlfDelay: Infinity })) {
     let said;
     try {
