@@ -1,5 +1,5 @@
 module closedloop/mattermost
 
-go 1.24.6
+go 1.27
 
-require github.com/mattermost/mattermost/server/public v0.1.21
+require github.com/mattermost/mattermost/server/public v0.6.1
