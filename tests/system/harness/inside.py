@@ -29,6 +29,7 @@ from typing import Any, Callable, Iterable, Optional, Union
 
 from harness.core import DAEMON, ROOT, SESSION_CLEANUP, Daemon, Env
 from harness.machine import Machine, Unavailable
+from harness.pidfd import pidfd_open, pidfd_send_signal
 
 # Tests by file, or one by one, that are not run inside the unit, and why.
 OUTSIDE = {
@@ -143,7 +144,7 @@ class UnitProcess:
     def learn(self, inside: int) -> None:
         try:
             self._pid = self.machine.outside(inside)
-            self.handle = os.pidfd_open(self._pid)
+            self.handle = pidfd_open(self._pid)
         except (AssertionError, ProcessLookupError):
             self._pid = 0               # it has ended meanwhile
 
@@ -169,7 +170,7 @@ class UnitProcess:
     def send_signal(self, number: signal.Signals) -> None:
         if self.pid:
             with suppress(ProcessLookupError):
-                signal.pidfd_send_signal(self.handle, number)
+                pidfd_send_signal(self.handle, number)
 
     def kill(self) -> None:
         self.send_signal(signal.SIGKILL)
