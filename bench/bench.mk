@@ -11,6 +11,6 @@ bench: ## run the benchmarks and their baselines; PAGE=1 writes the results, RES
 	@tests/deps bench
 	@$(MAKE) --no-print-directory $(BENCH_PROGRAMS) $(B)/bench/preload.so
 	@$(MAKE) --no-print-directory B=build/lto LTO=-flto=auto build/lto/closedloopd build/lto/closedloopctl
-	@CLOSEDLOOPD=build/lto/closedloopd bench/run $(if $(PAGE),--page) $(if $(RESUME),--resume) $(AGAINST:%=--against %) $(ONLY:%=--only %)
+	@CLOSEDLOOPD=build/lto/closedloopd $(PYTHON) bench/run $(if $(PAGE),--page) $(if $(RESUME),--resume) $(AGAINST:%=--against %) $(ONLY:%=--only %)
 
 .PHONY: bench

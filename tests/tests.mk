@@ -1,6 +1,9 @@
 # tests.mk - tests of every kind, the demo and the soak. Each but check-quick first installs what it needs (tests/deps).
 UNIT_TESTS := $(patsubst tests/unit/%.c,$(B)/unit/%,$(wildcard tests/unit/test_*.c))
 
+# It has the libraries that tests/deps installs.
+PYTHON := build/python/bin/python3
+
 FUZZED := $(patsubst tests/fuzz/%.c,%,$(filter-out %/replay.c,$(wildcard tests/fuzz/*.c)))
 
 # Optimising the tests' own code would only lengthen the build.
@@ -94,13 +97,13 @@ fuzz-daemon:
 soak: ## 24 simulated hours of random faults, then a memory check; MINUTES=24 SEED=N; make check-release runs a minute of it
 	@tests/deps check
 	@$(MAKE) -s --no-print-directory $(PROGRAMS)
-	@CLOSEDLOOPD=$(B)/closedloopd tests/system/soak $(if $(MINUTES),--minutes $(MINUTES)) $(if $(SEED),--seed $(SEED))
-	@CLOSEDLOOPD=$(B)/closedloopd tests/system/soak-memory $(if $(MINUTES),--minutes $(MINUTES))
+	@CLOSEDLOOPD=$(B)/closedloopd $(PYTHON) tests/system/soak $(if $(MINUTES),--minutes $(MINUTES)) $(if $(SEED),--seed $(SEED))
+	@CLOSEDLOOPD=$(B)/closedloopd $(PYTHON) tests/system/soak-memory $(if $(MINUTES),--minutes $(MINUTES))
 
 demo: ## follow one complaint, no Kafka needed; LONG=1 shows more, KEEP=1 leaves it running, MACHINES=3 shows failover
 	@tests/deps $(if $(filter-out 1,$(MACHINES)),machines,demo)
 	@$(MAKE) -s --no-print-directory QUICK=1 $(PROGRAMS) $(B)/tests/mockbroker $(B)/player
-	@exec env CLOSEDLOOPD=$(B)/closedloopd MOCKBROKER=$(B)/tests/mockbroker tests/demo/demo $(if $(LONG),--long) $(if $(KEEP),--keep) \
-	        $(MACHINES:%=--machines=%)
+	@exec env CLOSEDLOOPD=$(B)/closedloopd MOCKBROKER=$(B)/tests/mockbroker $(PYTHON) tests/demo/demo $(if $(LONG),--long) \
+	        $(if $(KEEP),--keep) $(MACHINES:%=--machines=%)
 
 .PHONY: system-build tests-build compare coverage check-quick check check-full check-release check-unit check-system check-inside fuzz fuzz-daemon soak demo

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """rehearsal.py - the example of docs/configuration/simulation.md: a made-up spring of the scenarios' company, by two policies.
 
 tests/docs/write takes its text from here. Run by itself, it takes the picture anew."""

@@ -2,7 +2,7 @@
 
 Prints one JSON line per schema, for tests/unit/test_decode.c. tests/formats/oracle.jsonl is the output for "1 40". For more:
 
-    tests/formats/python tests/formats/oracle.py 2 3000 >build/oracle.jsonl && ORACLE=build/oracle.jsonl make check-unit NAME=test_decode"""
+    build/python/bin/python3 tests/formats/oracle.py 2 3000 >build/oracle.jsonl && ORACLE=build/oracle.jsonl make check-unit NAME=test_decode"""
 
 import base64
 import io

@@ -1,7 +1,7 @@
 """serialize.py FORMAT REGISTRY_URL TOPIC prefix|header - encodes JSON responses with Confluent's own serializers.
 
 Reads one response per line, derives a schema from all of them and registers it. Prints one line per record: the value and
-the schema header, in hex. Run it with tests/formats/python."""
+the schema header, in hex. Run it with build/python/bin/python3."""
 
 import json
 import sys

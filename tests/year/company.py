@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """company.py FOLDER [SEED] - plays the year 2025 of a company of three units, and leaves its configuration and store there:
 
     tests/year/company.py /tmp/year && build/closedloopd -c /tmp/year/closedloopd.conf

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """interfaces - replays commands, API calls and page requests on the database of release 0.8.0.
 
 Each line of its requests.tsv is a request, the release's exit code or HTTP status, and the JSON values that

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """upgrade - fixtures that a release has written, for test_upgrade.py.
 
   KAFKA_DIR=DIR CLOSEDLOOPD=OLD/build/closedloopd tests/system/compatibility/upgrade.py RELEASE [postgresql]

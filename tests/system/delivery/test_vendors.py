@@ -48,15 +48,9 @@ def messages(env: Env, *kinds: str) -> list[dict]:
 
 
 def test_the_libraries_of_slack_and_google_take_every_message(env: Env) -> None:
-    library, wanted = ROOT / "build/receiver-sdks", CHECKER / "requirements.txt"
-    if not (library / wanted.name).exists() or (library / wanted.name).read_bytes() != wanted.read_bytes():
-        shutil.rmtree(library, ignore_errors=True)
-        run(sys.executable, "-m", "pip", "install", "--quiet", "--no-compile", "--target", library, "-r", wanted)
-        shutil.copy(wanted, library)
     wrong = [{"type": "slack", "body": json.dumps({"blocks": [{"type": "section", "text": {"type": "plain_text", "text": "x" * 3001}}]})},
              {"type": "google-chat", "body": json.dumps({"cardsV2": [{"card": {"quote": {}}}]})}]
-    refusals = json_lines(sys.executable, CHECKER / "sdks.py", given=wrong + messages(env, "slack", "slack-app", "google-chat"),
-                          env=os.environ | {"PYTHONPATH": str(library)})
+    refusals = json_lines(sys.executable, CHECKER / "sdks.py", given=wrong + messages(env, "slack", "slack-app", "google-chat"))
     assert all(refusals[:len(wrong)]) and not any(refusals[len(wrong):]), [refusal for refusal in refusals if refusal]
 
 

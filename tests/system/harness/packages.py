@@ -1,21 +1,25 @@
 """packages - makes this machine look like one that has only a set of tests/packages.txt, so that a test with an undeclared
 dependency fails here too.
 
-A view is a folder of links to the programs and Python modules of the set, of Debian's base system, and of what these depend on.
+A view is a folder of links to the programs and Python libraries of the set, of Debian's base system, and of what these depend on.
 PATH names its programs; startup/sitecustomize.py applies the rest to every Python process."""
 
 import os
 import re
 import shutil
 import subprocess
+import sys
+import sysconfig
 from glob import glob
+from importlib.metadata import distributions
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[3]
 STARTUP = Path(__file__).resolve().with_name("startup")
 BASE = ("apt", "git", "make", "sudo")   # what the README asks for, beside Debian's required packages
 PROGRAM_FOLDERS = ("/usr/sbin", "/usr/bin", "/sbin", "/bin")
-MODULE_FOLDER = "/usr/lib/python3/dist-packages/"
+COMPILER = ("gcc", "cc", "gcov")        # taken from PATH, as the build takes them, although Debian's package is installed too
+LIBRARY_FOLDER = Path(sysconfig.get_path("purelib", "venv", {"base": str(ROOT / "build/python")}))      # filled by tests/deps
 # Commands that the tests also look for outside PATH.
 LOCATIONS = {"java": (f"{os.environ.get('JAVA_HOME', '/usr')}/bin/java", "/usr/lib/jvm/java-*/bin/java"),
              "postgres": ("/usr/lib/postgresql/*/bin/initdb",)}
@@ -68,13 +72,28 @@ class Installed:
         return [qualified for name in found for qualified in self.qualified[name]]
 
 
+def library_files(requirements: list[str]) -> set[str]:
+    """The entries of LIBRARY_FOLDER that belong to these requirements, such as "a[extra]==1", and to all that they need."""
+    files: set[str] = set()
+    waiting = list(requirements)
+    for requirement in waiting:
+        name, extras = re.findall(r"^([\w.-]+) *(?:\[(.*?)\])?", requirement)[0]
+        for library in distributions(name=name, path=[str(LIBRARY_FOLDER)]):
+            files |= {line.partition(",")[0].partition("/")[0] for line in (library.read_text("RECORD") or "").splitlines()}
+            waiting += [needed for needed in library.requires or () if needed not in waiting
+                        and set(re.findall(r"""extra *== *["'](.*?)["']""", needed)) <= set(extras.split(","))]
+    return files - {"..", "__pycache__"}
+
+
 def view(package_set: str, parent: Path) -> dict[str, str]:
     """Makes the view in the temporary folder parent, and returns the environment variables that apply it."""
     installed = Installed()
     names = [*BASE, *subprocess.check_output([ROOT / "tests/deps", "--list", package_set], text=True).split(),
              *os.environ.get("CC", "").split()]
     # A name that is no package is a command, which may come from anywhere.
-    commands = {Path(name).name: path for name in names if name not in installed.needs and (path := shutil.which(name, path=SEARCH_PATH))}
+    commands = {Path(name).name: path for name in [*COMPILER, *(name for name in names if name not in installed.needs)]
+                if (path := shutil.which(name, path=SEARCH_PATH))}
+    commands["python3"] = os.path.realpath(sys.executable)      # the one on PATH may be a launcher that needs other programs
     located = [path for name in names for pattern in LOCATIONS.get(name, ()) for path in glob(pattern)]
     allowed = set(map(os.path.realpath, [*commands.values(), *located]))
     owners = [line.partition(":")[0] for line in output_lines("dpkg-query", "-S", *allowed)]
@@ -82,13 +101,13 @@ def view(package_set: str, parent: Path) -> dict[str, str]:
     allowed |= {os.path.realpath(path) for path in files if os.access(path, os.X_OK) and not os.path.isdir(path)}
 
     programs = {path.name: path for folder in PROGRAM_FOLDERS for path in Path(folder).iterdir() if os.path.realpath(path) in allowed}
-    modules = {name: MODULE_FOLDER + name for path in files
-               if path.startswith(MODULE_FOLDER) and "/" not in (name := path.removeprefix(MODULE_FOLDER))}
+    modules = {name: LIBRARY_FOLDER / name for name in library_files([name for name in names if "==" in name])}
     parent.chmod(0o755)                 # some tests start programs as another user
     folder = parent / package_set
-    for kind, links in ("bin", programs | commands), ("dist-packages", modules):
+    for kind, links in ("bin", programs | commands), ("site-packages", modules):
         (folder / kind).mkdir(parents=True)
         for name, target in links.items():
             (folder / kind / name).symlink_to(os.path.realpath(Path(target).parent) + f"/{Path(target).name}")
     (folder / "allowed").write_text("".join(f"{path}/\n" for path in [ROOT, *allowed]), encoding="utf-8")
-    return {"PATH": str(folder / "bin"), "PYTHONPATH": str(STARTUP), "PYTHONNOUSERSITE": "1", "CLOSEDLOOP_PACKAGE_VIEW": str(folder)}
+    return {"PATH": str(folder / "bin"), "PYTHONPATH": str(STARTUP), "PYTHONNOUSERSITE": "1", "CLOSEDLOOP_PACKAGE_VIEW": str(folder),
+            "PYTHONTZPATH": "/usr/share/zoneinfo"}      # the daemon's time zones; a Python may bring another release of them

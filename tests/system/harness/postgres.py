@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """postgres - a PostgreSQL to throw away, on a free port of the loopback, for root or any other user.
 
     tests/system/harness/postgres.py [--bouncer] COMMAND...

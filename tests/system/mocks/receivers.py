@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """receivers - stand-ins for the systems that the daemon sends to: an HTTP receiver and a mail server that record all
 they get and can be told to misbehave.
 

@@ -6,6 +6,7 @@ from __future__ import annotations
 import base64
 import json
 import subprocess
+import sys
 import threading
 import uuid
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -107,8 +108,7 @@ class SchemaRegistry(ThreadingHTTPServer):
 
     def serialize(self, encoding, topic, responses, placement="prefix"):
         """(value, schema header) of each response. encoding: avro, protobuf or json; placement: prefix or header."""
-        tools = ROOT / "tests" / "formats"
-        done = subprocess.run([tools / "python", tools / "serialize.py", encoding, self.url, topic, placement],
+        done = subprocess.run([sys.executable, ROOT / "tests/formats/serialize.py", encoding, self.url, topic, placement],
                               input="\n".join(map(json.dumps, responses)), capture_output=True, text=True, check=False)
         assert done.returncode == 0, done.stderr
         return [tuple(map(bytes.fromhex, line.split(" "))) for line in done.stdout.splitlines()]

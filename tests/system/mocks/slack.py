@@ -18,8 +18,10 @@ from typing import Any
 from urllib.parse import parse_qsl
 
 from harness.patience import eventually
+from websockets.asyncio.server import ServerConnection, serve
 from websockets.exceptions import ConnectionClosed
-from websockets.legacy.server import serve
+from websockets.http11 import Request, Response
+from websockets.protocol import State
 
 from mocks.receivers import certificate_make
 
@@ -102,10 +104,10 @@ class Slack:
     async def listen(self, context: ssl.SSLContext) -> Any:
         return await serve(self.converse, "127.0.0.1", 0, ssl=context, process_request=self.admit, ping_interval=None)
 
-    async def admit(self, path: str, _: object) -> tuple | None:
-        if path not in self.tickets:
-            return HTTPStatus.UNAUTHORIZED, [], b""
-        self.tickets.remove(path)
+    def admit(self, socket: ServerConnection, request: Request) -> Response | None:
+        if request.path not in self.tickets:
+            return socket.respond(HTTPStatus.UNAUTHORIZED, "")
+        self.tickets.remove(request.path)
         return None
 
     async def converse(self, socket: Any) -> None:
@@ -117,7 +119,8 @@ class Slack:
 
     def socket(self, other_than: Any = None) -> Any:
         """Waits for an open connection; the newest."""
-        return eventually(lambda: next((s for s in reversed(self.sockets) if s.open and s is not other_than), None), "a WebSocket")
+        return eventually(lambda: next((s for s in reversed(self.sockets) if s.state is State.OPEN and s is not other_than), None),
+                          "a WebSocket")
 
     def ping(self) -> None:
         async def exchange(socket: Any) -> None:

@@ -9,6 +9,7 @@ from harness.core import Env, eventually
 from harness.proxy import Tinyproxy
 from harness.reply_team import Team, doctor
 from mocks.slack import APP_TOKEN, BOT_TOKEN, Slack
+from websockets.protocol import State
 
 
 def slack_team(env: Env, app_token: str = APP_TOKEN, **settings: object) -> tuple[Team, Slack]:
@@ -76,6 +77,6 @@ def test_socket_mode_faults_are_named_and_a_reload_reconnects_through_the_proxy(
     del team.channel["app_token"]
     team.configure()
     team.daemon.ctl("reload")
-    eventually(lambda: not socket.open, "the connection is closed")
+    eventually(lambda: socket.state is not State.OPEN, "the connection is closed")
     team.await_health()
     team.stop()

@@ -328,7 +328,7 @@ def test_config_changes_do_not_touch_what_they_change(env: Env) -> None:
 
 # --- the daemon's handle, on a stand-in
 
-STAND_IN = """#!/usr/bin/python3
+STAND_IN = """#!/usr/bin/env python3
 import http.server, sys
 class Handler(http.server.BaseHTTPRequestHandler):
     def do_GET(self):

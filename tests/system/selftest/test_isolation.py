@@ -33,7 +33,7 @@ def test_this_tier_cannot_start_a_program_of_the_next(env):
     assert shutil.which("kcat") and not shutil.which("dovecot")
     with pytest.raises(FileNotFoundError, match="tests/packages.txt"):
         subprocess.run(["/usr/sbin/dovecot", "--version"], check=False)
-    assert not [entry for entry in sys.path if entry.startswith("/usr/") and entry.endswith("/dist-packages")]
+    assert [entry for entry in sys.path if entry.endswith("-packages")] == [os.environ["CLOSEDLOOP_PACKAGE_VIEW"] + "/site-packages"]
 
 
 def test_a_port_stays_reserved_while_its_server_is_down(env):

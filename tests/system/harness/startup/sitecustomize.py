@@ -8,10 +8,9 @@ VARIABLE = "CLOSEDLOOP_PACKAGE_VIEW"    # the folder that packages.view() has ma
 
 
 def modules_hide() -> None:
-    """A virtual environment has no dist-packages, and stays as it is."""
-    kept = [entry for entry in sys.path if not entry.endswith("/dist-packages")]
-    if kept != sys.path:
-        sys.path[:] = [*kept, f"{os.environ[VARIABLE]}/dist-packages"]
+    """Replaces the interpreter's third-party libraries with those of the view."""
+    kept = [entry for entry in sys.path if not entry.endswith(("/site-packages", "/dist-packages"))]
+    sys.path[:] = [*kept, f"{os.environ[VARIABLE]}/site-packages"]
 
 
 def program_check(event: str, arguments: tuple) -> None:
@@ -30,5 +29,6 @@ def program_check(event: str, arguments: tuple) -> None:
 
 
 sys.addaudithook(program_check)
-if VARIABLE in os.environ:
+# An installed program that is written in Python, such as gcovr, keeps its own libraries.
+if VARIABLE in os.environ and not os.path.dirname(sys.argv[0]).endswith(("/bin", "/sbin")):
     modules_hide()
