@@ -22,7 +22,7 @@ function render(content) {
   const browser = await chromium.launch({ executablePath: input.browser, args: ["--no-sandbox"] });
   try {
     const page = await browser.newPage({ viewport: { width: 360, height: 200 } }), results = [];
-    for (const script of ["adaptivecards/dist/adaptivecards.js", "marked/marked.min.js"]) await page.addScriptTag({ path: file(script) });
+    for (const script of ["adaptivecards/dist/adaptivecards.js", "marked/lib/marked.umd.js"]) await page.addScriptTag({ path: file(script) });
     for (const body of input.bodies) {
       results.push(await page.evaluate(render, JSON.parse(body).attachments[0].content));
       if (input.pictures) await page.screenshot({ path: `${input.pictures}/card-${results.length}.png`, fullPage: true });

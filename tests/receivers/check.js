@@ -165,14 +165,14 @@ const ours = (source) => (OURS.exec(source) || [""])[0].trim();
 const unescaped = (shown) => shown.replace(/&lt;/g, "<").replace(/&gt;/g, ">").replace(/&quot;/g, '"')
   .replace(/&#39;/g, "'").replace(/&#58;/g, ":").replace(/&#61;/g, "=").replace(/&amp;/g, "&");
 
-// A field's own link is given whole: on its own, an email address in its label would be parsed as another link.
-function markdown(source, whole = source) { // as Mattermost, whose parser is a fork of this one; HTML is shown there as it is
+function markdown(source) { // as Mattermost, whose parser is a fork of this one; HTML is shown there as it is
   claim(!/[<>]/.test(source.replace(/^> /gm, "")), "an angle bracket in Mattermost's text");
   no_mention(source);
   const words = (tokens) => tokens.map((token) => {
     if (token.type === "space") return "\n\n";
     if (token.type === "link" && token.raw === unescaped(token.text)) return token.text; // a URL, written out
-    if (token.type === "link" && token.raw === whole && whole !== source) return words(token.tokens);
+    // An email address, written out: marked recognises it even with our backslashes.
+    if (token.autolink && token.href === `mailto:${token.text}` && token.raw.replace(/\\(.)/g, "$1") === token.text) return token.text;
     if (token.type === "blockquote") {
       const quote = words(token.tokens);
       return quoted(unescaped(quote)) && `\n${quote}\n`;
@@ -180,7 +180,7 @@ function markdown(source, whole = source) { // as Mattermost, whose parser is a 
     claim(["paragraph", "text", "escape", "br"].includes(token.type), `Markdown: ${token.type} ${token.raw}`);
     return token.tokens ? words(token.tokens) : token.type === "br" ? "\n" : token.text;
   }).join("");
-  return unescaped(words(marked.lexer(whole, { gfm: true, breaks: true })));
+  return unescaped(words(marked.lexer(source, { gfm: true, breaks: true })));
 }
 
 function discord_text(source) {
@@ -261,8 +261,7 @@ const see = {
     });
   },
   mattermost: (m) => [markdown(title(m.text)), markdown(markdown_entries(without_ours(m.attachments[0].text), String)),
-                      ...(m.attachments[0].fields || []).map((f) => `${f.title}: ${markdown(unlinked(f.value), f.value)}`),
-                      m.attachments[0].footer || ""],
+                      ...(m.attachments[0].fields || []).map((f) => `${f.title}: ${markdown(unlinked(f.value))}`), m.attachments[0].footer || ""],
   "google-chat"(m) {
     const card = m.cardsV2[0].card;
     claim(!/[<>]/.test(m.fallbackText + card.header.title), "an angle bracket in Google Chat's title");
