@@ -66,6 +66,7 @@ def restored(env, release, database, more_options="", more_sql="", days_later=0,
     else:
         site.daemon.store.touch(0o600)
         with closing(sqlite3.connect(site.daemon.store)) as store:
+            store.execute("PRAGMA secure_delete = ON")      # Debian's default; without it, loading leaves stale copies of rows
             store.executescript(dump)
         site.daemon.environment |= clock.environment
     site.daemon.start(is_ready=False)
