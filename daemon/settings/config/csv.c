@@ -1,6 +1,7 @@
 #include "config/csv.h"
 
 #include <errno.h>
+#include <stdio.h>
 
 #include "files/csv_scan.h"
 #include "files/file.h"
@@ -285,8 +286,9 @@ static TextList raw_cells(const CsvReader *c)
         return (TextList){ memcpy(arena_array(c->arena, Text, count + 1), c->scan.cells, count * sizeof(Text)), count };
 }
 
-static void rows_read(CsvReader *c, CsvTable *table)
+static void rows_visit(CsvReader *c, CsvVisit *visit, void *userdata)
 {
+        Text *cells = arena_array(c->arena, Text, c->layout->column_count);
         unsigned data_until = 0;
         while (csv_scan_row(&c->scan) && !footer_starts(c, &data_until)) {
                 if (is_decoration(c))
@@ -297,17 +299,33 @@ static void rows_read(CsvReader *c, CsvTable *table)
                                   c->scan.count, c->width);
                 else if (fault && !c->layout->keeps_misfits)
                         csv_error(c, "%s", fault);
-                Text *cells = arena_array(c->arena, Text, c->layout->column_count);
                 for (size_t i = 0; i < c->layout->column_count; i++) {
                         cells[i] = cell_of(c, i);
-                        if (!fault && c->layout->date_columns >> i & 1)
-                                table->date_order |= datetime_order(cells[i]);
                         if (i > 0 && c->layout->columns[i].is_required)
                                 c->has_numbers |= text_integer(cells[i], &(int64_t){ 0 });
                 }
-                table->rows = arena_grow(c->report->arena, table->rows, table->count, &table->capacity, sizeof(CsvRow));
-                table->rows[table->count++] = (CsvRow){ c->scan.row_line, cells, fault, fault || c->scan.count > c->header_cells ? raw_cells(c) : (TextList){ 0 } };
+                const bool has_surplus = fault || c->scan.count > c->header_cells;
+                visit(&(CsvRow){ c->scan.row_line, cells, fault, has_surplus ? raw_cells(c) : (TextList){ 0 } }, userdata);
         }
+}
+
+typedef struct RowCollector {
+        Arena *arena, *report_arena;
+        const CsvLayout *layout;
+        CsvTable table;
+} RowCollector;
+
+static void row_collect(const CsvRow *row, void *userdata)
+{
+        RowCollector *all = userdata;
+        CsvTable *table = &all->table;
+        const size_t count = all->layout->column_count;
+        for (size_t i = 0; i < count; i++)
+                if (!row->fault && all->layout->date_columns >> i & 1)
+                        table->date_order |= datetime_order(row->cells[i]);
+        table->rows = arena_grow(all->report_arena, table->rows, table->count, &table->capacity, sizeof(CsvRow));
+        table->rows[table->count] = *row;
+        table->rows[table->count++].cells = memcpy(arena_array(all->arena, Text, count), row->cells, count * sizeof(Text));
 }
 
 static uint64_t row_hash(const CsvRow *row, size_t columns)
@@ -353,12 +371,11 @@ DateOrder csv_configured_date_order(const Setting *options)
                                                : DATE_ORDER_UNKNOWN;
 }
 
-int csv_read(Arena *arena, Text file, Text content, const CsvLayout *layout, const Setting *options, Report *report,
-             CsvTable *ret)
+int csv_visit(Arena *arena, Text file, Text content, const CsvLayout *layout, const Setting *options, Report *report,
+              CsvVisit *visit, void *userdata)
 {
         const size_t errors_before = report->errors;
         CsvReader c = { arena, report, file, layout, setting_get(setting_get(options, "columns"), layout->name) };
-        CsvTable table = { 0 };
         Text text = file_decode(arena, file, content, report);
         if (!file_is_text(file, &text, report))
                 return -EINVAL;
@@ -374,16 +391,59 @@ int csv_read(Arena *arena, Text file, Text content, const CsvLayout *layout, con
         else if (!c.scan.fault)
                 report_error(report, file, 0, "the file is empty; its first row must contain the column headings");
         if (report->errors == errors_before)
-                rows_read(&c, &table);
+                rows_visit(&c, visit, userdata);
         if (c.scan.fault)
                 report_error(report, file, c.scan.line, "%s", c.scan.fault);
-        if (report->errors > errors_before)
-                return -EINVAL;
+        return report->errors > errors_before ? -EINVAL : 0;
+}
+
+int csv_read(Arena *arena, Text file, Text content, const CsvLayout *layout, const Setting *options, Report *report,
+             CsvTable *ret)
+{
+        RowCollector all = { arena, report->arena, layout };
+        const int r = csv_visit(arena, file, content, layout, options, report, row_collect, &all);
+        if (r < 0)
+                return r;
         if (csv_configured_date_order(options) != DATE_ORDER_UNKNOWN)
-                table.date_order = csv_configured_date_order(options);
-        table_drop_repeats(report->arena, &table, layout->column_count);
-        *ret = table;
+                all.table.date_order = csv_configured_date_order(options);
+        table_drop_repeats(report->arena, &all.table, layout->column_count);
+        *ret = all.table;
         return 0;
+}
+
+/* ---- Cells that a spreadsheet has damaged ---- */
+
+/* "4,93055E+11": a long number as a spreadsheet shows it, whose last digits are gone. */
+static bool is_rounded(Text text)
+{
+        static const char digits[] = "0123456789";
+        char cell[32];
+        if (snprintf(cell, sizeof(cell), TEXT_F, TEXT_ARG(text)) >= (int)sizeof(cell))
+                return false;
+        const char *rest = cell + strspn(cell, digits);
+        if (rest > cell && (*rest == '.' || *rest == ','))
+                rest += 1 + strspn(rest + 1, digits);
+        return rest > cell && rest[0] == 'E' && rest[1] == '+' && rest[2] && !rest[2 + strspn(rest + 2, digits)];
+}
+
+/* "#REF!", "#NAME?", "#N/A", in any language of the spreadsheet. */
+static bool is_failed_formula(Text cell)
+{
+        return cell.data[0] == '#' &&
+               (strchr("!?", cell.data[cell.len - 1]) || text_is(cell, "#N/A") || text_is(cell, "#NV"));
+}
+
+const char *csv_cell_fault(const char *name, Text cell, Arena *arena)
+{
+        if (text_is_empty(cell))
+                return NULL;
+        if (text_has_control(cell))
+                return arena_textf(arena, "%s contains control characters, such as a line break", name).data;
+        const char *why = is_rounded(cell)          ? "was rounded by a spreadsheet; format the column as text and "
+                                                      "enter the value again"
+                          : is_failed_formula(cell) ? "is a spreadsheet formula error; fix it in the spreadsheet"
+                                                    : NULL;
+        return why ? arena_textf(arena, "%s %s %s", name, report_quote(arena, cell), why).data : NULL;
 }
 
 /* ---- The header alone ---- */
@@ -433,7 +493,7 @@ CsvHeader csv_header_read(Arena *arena, Text content, const CsvLayout *layout, c
 /* ---- A copy without the unused columns ---- */
 
 /* Quotes every possible separator, and what csv_read() takes for the start of a web server's response. */
-static void cell_copy(Buffer *copy, Text cell)
+void csv_cell_write(Buffer *copy, Text cell)
 {
         bool needs_quotes = false;
         for (size_t i = 0; i < cell.len; i++)
@@ -455,7 +515,7 @@ static void row_copy(const CsvReader *c, Buffer *copy)
                         continue;
                 if (copied++ > 0)
                         buffer_put_char(copy, ',');
-                cell_copy(copy, i < c->scan.count ? c->scan.cells[i] : TEXT(""));
+                csv_cell_write(copy, i < c->scan.count ? c->scan.cells[i] : TEXT(""));
         }
         buffer_put_char(copy, '\n');
 }

@@ -42,6 +42,15 @@ typedef struct CsvTable {
 int csv_read(Arena *arena, Text file, Text content, const CsvLayout *layout, const Setting *options, Report *report,
              CsvTable *ret) MUST_CHECK;
 
+/* Like csv_read(), for a large table: passes each row to `visit`, duplicates too, and reuses the array of cells. An error
+ * may follow rows that were visited. */
+typedef void CsvVisit(const CsvRow *row, void *userdata);
+int csv_visit(Arena *arena, Text file, Text content, const CsvLayout *layout, const Setting *options, Report *report,
+              CsvVisit *visit, void *userdata) MUST_CHECK;
+
+/* Returns why the cell of the column `name` cannot be used, such as a rounded number or a formula error, or NULL. */
+const char *csv_cell_fault(const char *name, Text cell, Arena *arena);
+
 typedef struct CsvHeader {
         const Text *headings;
         Text *examples;       /* the first value under each */
@@ -58,5 +67,7 @@ CsvHeader csv_header_read(Arena *arena, Text content, const CsvLayout *layout, c
  * refuses the table. */
 Text csv_copy_used_columns(Arena *arena, Text file, Text content, const CsvLayout *layout, const Setting *options,
                            Report *report, CsvTable *left_out);
+
+void csv_cell_write(Buffer *copy, Text cell); /* in quotes, if csv_read() would need them */
 
 DateOrder csv_configured_date_order(const Setting *options);

@@ -166,6 +166,10 @@ void channel_login_read(Loader *l, Setting *group, Channel *channel); /* user, p
 void channel_token_read(Loader *l, Setting *group, Channel *channel); /* as a bearer token */
 void channel_headers_read(Loader *l, const Setting *group, Channel *channel); /* after the login and the token */
 
+/* Reads a field's options, except its paths, and adds it to the configuration's fields. *place must stay where it is until
+ * the load ends. False after reporting. */
+bool loader_field_read(Loader *l, const Setting *s, FieldPlace *place);
+
 /* In this order. */
 void load_main(Loader *l);
 void load_brand(Loader *l);

@@ -179,7 +179,7 @@ static void money_read(const Loader *l, const Setting *s, FieldPlace *place)
         place->is_money = place->currencies != 0 || text_equal(s->name, account_value);
 }
 
-static bool place_read(Loader *l, const Setting *s, FieldPlace *ret)
+static bool place_options_read(Loader *l, const Setting *s, FieldPlace *ret)
 {
         FieldPlace place = { 0 };
         FieldType type = FIELD_TYPE_TEXT;
@@ -198,7 +198,6 @@ static bool place_read(Loader *l, const Setting *s, FieldPlace *ret)
         place.placeholders = setting_texts(l->arena, s, "placeholders", &place.placeholder_count);
         place.decimal_mark = setting_get(s, "decimal_mark") ? setting_text(s, "decimal_mark").data[0] : '\0';
         money_read(l, s, &place);
-        paths_read(l, s, &place);
         join_read(l, s, type, &place);
         scale_read(l, s, type, &place);
         labels_read(l, s, type, &place);
@@ -264,6 +263,23 @@ static void range_widen(Loader *l, const FieldPlace *place)
         l->mapped_fields |= UINT64_C(1) << place->field;
 }
 
+bool loader_field_read(Loader *l, const Setting *s, FieldPlace *place)
+{
+        FieldId unsure;
+        if (s->is_bad || !place_options_read(l, s, place)) {
+                /* It has an error of its own; rules that read it are left in peace. */
+                if (field_find(&l->config->fields, s->name, &unsure))
+                        l->unsure_fields |= UINT64_C(1) << unsure;
+                else
+                        l->is_incomplete[SECTION_SOURCE] = true;
+                return false;
+        }
+        range_widen(l, place);
+        if (!setting_get(s, "erased_with"))
+                loader_note_default_erasure(l, place);
+        return true;
+}
+
 static bool is_of_confirmations(const Loader *l, const Source *source)
 {
         const Text name = setting_text(setting_get(setting_get(l->tree->main, "reports"), "confirm"), "source");
@@ -278,18 +294,9 @@ static void places_read(Loader *l, const Setting *group, Source *source)
         source->places = places;
         for (const Setting *s = fields ? fields->first : NULL; s; s = s->next) {
                 FieldPlace *place = &places[source->place_count];
-                FieldId unsure;
-                if (s->is_bad || !place_read(l, s, place)) {
-                        /* It has an error of its own; rules that read it are left in peace. */
-                        if (field_find(&l->config->fields, s->name, &unsure))
-                                l->unsure_fields |= UINT64_C(1) << unsure;
-                        else
-                                l->is_incomplete[SECTION_SOURCE] = true;
+                if (!loader_field_read(l, s, place))
                         continue;
-                }
-                range_widen(l, place);
-                if (!setting_get(s, "erased_with"))
-                        loader_note_default_erasure(l, place);
+                paths_read(l, s, place);
                 source->place_of[place->field] = place;
                 source->place_count++;
                 has_score |= l->config->fields.fields[place->field].type == FIELD_TYPE_NUMBER;

@@ -1,6 +1,5 @@
 /* People, groups and territories, from three CSV files. */
 #include <errno.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -167,40 +166,9 @@ static void roster_file(Loader *l, const char *key, Text *ret_name, Text *ret_co
         }
 }
 
-/* "4,93055E+11": a long number as a spreadsheet shows it, whose last digits are gone. */
-static bool is_rounded(Text text)
-{
-        static const char digits[] = "0123456789";
-        char cell[32];
-        if (snprintf(cell, sizeof(cell), TEXT_F, TEXT_ARG(text)) >= (int)sizeof(cell))
-                return false;
-        const char *rest = cell + strspn(cell, digits);
-        if (rest > cell && (*rest == '.' || *rest == ','))
-                rest += 1 + strspn(rest + 1, digits);
-        return rest > cell && rest[0] == 'E' && rest[1] == '+' && rest[2] && !rest[2 + strspn(rest + 2, digits)];
-}
-
-/* "#REF!", "#NAME?", "#N/A", in any language of the spreadsheet. */
-static bool is_failed_formula(Text cell)
-{
-        return cell.data[0] == '#' &&
-               (strchr("!?", cell.data[cell.len - 1]) || text_is(cell, "#N/A") || text_is(cell, "#NV"));
-}
-
 static const char *cell_fault(const RosterRow *row, size_t column)
 {
-        Loader *l = row->l;
-        const Text cell = row->cells[column];
-        const char *name = LISTS[row->list].columns[column].name;
-        if (text_is_empty(cell))
-                return NULL;
-        if (text_has_control(cell))
-                return arena_textf(l->scratch, "%s contains control characters, such as a line break", name).data;
-        const char *why = is_rounded(cell)          ? "was rounded by a spreadsheet; format the column as text and "
-                                                      "enter the value again"
-                          : is_failed_formula(cell) ? "is a spreadsheet formula error; fix it in the spreadsheet"
-                                                    : NULL;
-        return why ? arena_textf(l->scratch, "%s %s %s", name, quoted(l, cell), why).data : NULL;
+        return csv_cell_fault(LISTS[row->list].columns[column].name, row->cells[column], row->l->scratch);
 }
 
 /* Absent if it is empty or bad. */
