@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "base/buffer.h"
 #include "roster/author.h"
 #include "text/name_index.h"
 
@@ -158,20 +159,45 @@ void roster_index_people(Roster *roster, WallTime now, Arena *arena)
         roster->names = names;
 }
 
-/* "Ana Lima (ana)" if both parts name the same person, and "LIMA Ana". */
-static Text hr_name_find(const RosterNames *names, Text written, Arena *scratch)
+/* Returns the one ID that both parts of "Ana Lima (ana)" name. */
+static TextList labelled_name_find(const RosterNames *names, Text name, Text label, Arena *scratch)
 {
-        Text rest = written, name;
-        if (text_ends(written, TEXT(")")) && text_split(&rest, '(', &name) && rest.data) {
-                rest.len--;
-                Text id = name_index_find(name_index_has(names->ids, rest) ? names->ids : names->aliases, rest);
-                return text_equal(id, name_index_find(names->aliases, alias_of(scratch, name))) ? id : TEXT_NONE;
-        }
-        const char *space = written.len > 0 ? memrchr(written.data, ' ', written.len) : NULL;
+        const TextList labelled = name_index_find_all(name_index_has(names->ids, label) ? names->ids : names->aliases, label);
+        const TextList named = name_index_find_all(names->aliases, alias_of(scratch, name));
+        const bool is_agreed = labelled.count == 1 && text_is_among(labelled.texts[0], named.texts, named.count);
+        return is_agreed ? labelled : (TextList){ 0 };
+}
+
+/* "LIMA Ana" becomes "Ana LIMA". Absent if there is only one word. */
+static Text name_with_last_word_first(Text name, Arena *scratch)
+{
+        const char *space = name.len > 0 ? memrchr(name.data, ' ', name.len) : NULL;
         if (!space)
                 return TEXT_NONE;
-        Text family = { written.data, (size_t)(space - written.data) };
-        return name_index_find(names->aliases, arena_join(scratch, text_from_offset(written, family.len), family));
+        const Text family = { name.data, (size_t)(space - name.data) };
+        return arena_join(scratch, text_from_offset(name, family.len), family);
+}
+
+/* Returns the IDs of all whom the text may mean. The first way of matching that finds anybody decides. */
+static TextList candidates_find(const Roster *roster, Text written)
+{
+        const RosterNames *names = roster->names;
+        if (!names || written.len == 0 || written.len > INEXACT_BYTES_MAX)
+                return (TextList){ 0 };
+        TextList found = name_index_find_all(names->ids, written);
+        if (found.count == 0)
+                found = name_index_find_all(names->former_ids, written);
+        if (found.count > 0)
+                return found;
+
+        CLEANUP(arena_freep) Arena *scratch = arena_new(INEXACT_BYTES_MAX);
+        found = name_index_find_all(names->aliases, alias_of(scratch, written));
+        if (found.count > 0)
+                return found;
+        Text label = written, name;
+        if (text_ends(written, TEXT(")")) && text_split(&label, '(', &name) && label.data)
+                return labelled_name_find(names, name, (Text){ label.data, label.len - 1 }, scratch);
+        return name_index_find_all(names->aliases, name_with_last_word_first(written, scratch));
 }
 
 Text roster_resolve(const Roster *roster, Text written)
@@ -180,16 +206,8 @@ Text roster_resolve(const Roster *roster, Text written)
         const Group *group = roster_group(roster, written);
         if (person || group)
                 return person ? person->id : group->id;
-        if (!roster->names || written.len > INEXACT_BYTES_MAX)
-                return TEXT_NONE;
-        if (name_index_has(roster->names->ids, written))
-                return name_index_find(roster->names->ids, written);
-        if (name_index_has(roster->names->former_ids, written))
-                return name_index_find(roster->names->former_ids, written);
-        CLEANUP(arena_freep) Arena *scratch = arena_new(INEXACT_BYTES_MAX);
-        Text alias = alias_of(scratch, written);
-        return name_index_has(roster->names->aliases, alias) ? name_index_find(roster->names->aliases, alias)
-                                                             : hr_name_find(roster->names, written, scratch);
+        const TextList candidates = candidates_find(roster, written);
+        return candidates.count == 1 ? candidates.texts[0] : TEXT_NONE;
 }
 
 Text roster_resolve_in_table(const Roster *roster, Text written)
@@ -203,10 +221,26 @@ Text roster_resolve_in_table(const Roster *roster, Text written)
 
 bool roster_is_ambiguous(const Roster *roster, Text written)
 {
-        CLEANUP(arena_freep) Arena *scratch = arena_new(INEXACT_BYTES_MAX);
-        return roster->names && !roster_resolve(roster, written).data &&
-               (name_index_has(roster->names->ids, written) ||
-                name_index_has(roster->names->aliases, alias_of(scratch, written)));
+        return !roster_resolve(roster, written).data && candidates_find(roster, written).count > 1;
+}
+
+Text roster_ambiguity_text(const Roster *roster, Text written, Arena *arena)
+{
+        static const char *const COUNTS[] = { [2] = "two", "three", "four", "five", "six", "seven", "eight", "nine" };
+        if (!roster_is_ambiguous(roster, written))
+                return TEXT_NONE;
+
+        const TextList ids = candidates_find(roster, written);
+        const size_t listed = MIN_OF(ids.count, COUNT_OF(COUNTS) - 1);
+        const Text count = listed == ids.count ? text_from(COUNTS[listed]) : arena_textf(arena, "%zu", ids.count);
+        const char *shared = memchr(written.data, '@', written.len) ? "email address" : "name";
+        Buffer b = buffer_in(arena);
+        buffer_putf(&b, TEXT_F " people have this %s: ", TEXT_ARG(count), shared);
+        for (size_t i = 0; i < listed; i++)
+                buffer_putf(&b, "%s" TEXT_F, i > 0 ? ", " : "", TEXT_ARG(ids.texts[i]));
+        if (listed < ids.count)
+                buffer_putf(&b, " and %zu more", ids.count - listed);
+        return buffer_text(&b);
 }
 
 bool email_addresses_match(Text a, Text b)
@@ -249,7 +283,9 @@ Text roster_resolve_with_leavers(const Roster *roster, Text written)
         if (written.len == 0)
                 return TEXT_NONE;
         const Text id = roster_resolve(roster, written);
-        return id.data || !roster->leavers ? id : roster_resolve(roster->leavers, written);
+        if (id.data || !roster->leavers || roster_is_ambiguous(roster, written))
+                return id;
+        return roster_resolve(roster->leavers, written);
 }
 
 Text roster_key(const Roster *roster, Text id)

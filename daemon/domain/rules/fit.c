@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "roster/people.h"
 #include "rules/guest.h"
 #include "text/sink.h"
 #include "values/placeholder.h"
@@ -469,6 +470,8 @@ void fit_look_owner(Fit *fit, Response *r, FieldId unknown, Arena *scratch)
         if (!r->source->is_confidential && owner.len <= EXAMPLE_BYTES_MAX && !response_is_known_as(r, owner) &&
             !text_equal(owner, response_text(r, FIELD_NAME)) && !text_equal(owner, response_text(r, FIELD_COMMENT)))
                 buffer_putf(&b, ", most recently \"%s\"", sink_log(scratch, owner).data);
+        if (r->fields->roster && roster_is_ambiguous(r->fields->roster, owner))
+                buffer_putf(&b, " (%s)", roster_ambiguity_text(r->fields->roster, owner, scratch).data);
         buffer_put_literal(&b, "; a later route's owner gets their cases");
         sporadic_report(fit, MISFIT_OWNER, r->place.record_time, buffer_text(&b));
 }

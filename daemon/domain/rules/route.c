@@ -28,12 +28,25 @@ static Text field_name(const Router *router, FieldId field)
         return router->r->fields->fields[field].name;
 }
 
+/* Says why nobody was found for the name `written`. The result begins with `subject`, which ends with that name.
+ * `link` joins it to the verb: "", or ", who". */
+static Text not_found_text(const Router *router, Text subject, const char *link, Text written)
+{
+        const Text ambiguity = roster_ambiguity_text(router->roster, written, router->arena);
+        if (ambiguity.data)
+                return arena_join(router->arena, subject, TEXT(": "), ambiguity);
+        return arena_textf(router->arena, TEXT_F "%s is not currently in the roster", TEXT_ARG(subject), link);
+}
+
+static Text foreign_quoted(const Router *router, Text text)
+{
+        return arena_join(router->arena, TEXT("\""), foreign(router, text), TEXT("\""));
+}
+
 static Party party_owner(const Router *router, Text id, Text *ret_why)
 {
         Party owner = roster_owner(router->roster, id, router->at);
-        *ret_why = party_is_somebody(owner)
-                           ? TEXT("named by the route")
-                           : arena_textf(router->arena, TEXT_F " is not currently in the roster", TEXT_ARG(id));
+        *ret_why = party_is_somebody(owner) ? TEXT("named by the route") : not_found_text(router, id, "", id);
         return owner;
 }
 
@@ -49,8 +62,9 @@ static Party territory_owner(const Router *router, Text *ret_why)
                 *ret_why = arena_textf(router->arena, "territory \"" TEXT_F "\" has no current row in territories.csv",
                                        TEXT_ARG(foreign(router, territory)));
         else
-                *ret_why = arena_join(router->arena, TEXT("territory "), row->pattern, TEXT(" belongs to "), row->owner,
-                                      party_is_somebody(owner) ? TEXT("") : TEXT(", who is not currently in the roster"));
+                *ret_why = arena_join(router->arena, TEXT("territory "), row->pattern, TEXT(" belongs to "), row->owner);
+        if (row && !party_is_somebody(owner))
+                *ret_why = not_found_text(router, *ret_why, ", who", row->owner);
         return owner;
 }
 
@@ -65,8 +79,8 @@ static Party field_owner(const Router *router, FieldId field, Text *ret_why)
                 *ret_why = arena_textf(router->arena, TEXT_F " is %s", TEXT_ARG(name),
                                        value->type == VALUE_UNKNOWN ? value_why_text(value->why) : "not a string");
         else if (!party_is_somebody(owner))
-                *ret_why = arena_textf(router->arena, TEXT_F " is \"" TEXT_F "\", who is not currently in the roster",
-                                       TEXT_ARG(name), TEXT_ARG(foreign(router, id)));
+                *ret_why = not_found_text(router, arena_join(router->arena, name, TEXT(" is "), foreign_quoted(router, id)),
+                                          ", who", id);
         else
                 *ret_why = arena_join(router->arena, TEXT("named by "), name);
         return owner;
@@ -147,8 +161,7 @@ static void inform_add(Router *router, Text id, Routed *ret)
         else if (is_there)
                 ret->inform[ret->inform_count++] = found;
         else
-                not_informed(router, arena_textf(router->arena, "\"" TEXT_F "\" is not currently in the roster",
-                                                 TEXT_ARG(foreign(router, id))));
+                not_informed(router, not_found_text(router, foreign_quoted(router, id), "", id));
 }
 
 static void inform_field(Router *router, Text name, Routed *ret)

@@ -44,16 +44,30 @@ static bool names_the_administrator(const Request *q, const Parameter *p)
                text_is(*(const Text *)arguments_value(q, p), AUTHOR_ADMINISTRATOR);
 }
 
-static void argument_names_canonicalize(const Request *q, const Roster *roster)
+/* Replaces a person's name or address with their ID. Fails the request if several people have it. */
+static void person_argument_resolve(Request *q, const Parameter *p, const Roster *roster)
 {
-        for (const Parameter *p = q->command->parameters; p->member; p++) {
+        Text *value = arguments_value(q, p);
+        *value = arena_text(q->arena, roster_canonical_id(roster, *value));
+        const Text ambiguity = roster_ambiguity_text(roster, *value, q->arena);
+        if (!ambiguity.data || roster_named(roster, *value)) /* A leaver's ID may look like a name. */
+                return;
+        if (p->is_operand)
+                (void)request_fail(q, ERROR_USAGE, "%s", ambiguity.data);
+        else
+                (void)request_fail(q, ERROR_USAGE, "--%s: %s", parameter_name(p, '-', q->arena).data, ambiguity.data);
+}
+
+static void argument_names_canonicalize(Request *q, const Roster *roster)
+{
+        for (const Parameter *p = q->command->parameters; p->member && !q->error; p++) {
                 Text *value = arguments_value(q, p);
                 if (names_the_administrator(q, p))
                         continue;
                 if (p->type == PARAMETER_UNIT)
                         *value = arena_text(q->arena, roster_canonical_unit(roster, *value));
                 else if (p->type == PARAMETER_PERSON || p->type == PARAMETER_ACTOR || p->type == PARAMETER_VIEWER)
-                        *value = arena_text(q->arena, roster_canonical_id(roster, *value));
+                        person_argument_resolve(q, p, roster);
         }
 }
 

@@ -460,6 +460,16 @@ static ReplyIntent answer_read(MessageReply *r)
         return answer.intent;
 }
 
+static const char *assignment_refusal(const MessageReply *r, Text name)
+{
+        const Text ambiguity = roster_ambiguity_text(&r->config->roster, name, r->arena);
+        if (!ambiguity.data)
+                return PHRASE("not assigned; please give the colleague's full name or email address");
+        return phrase_with(r->arena, language_find(r->person->language),
+                           PHRASE("not assigned, because %reason%; please give the colleague's ID or email address"),
+                           { "reason", ambiguity }).data;
+}
+
 static ReplyIntent words_read(MessageReply *r)
 {
         const Language *language = language_find(r->person->language);
@@ -475,7 +485,7 @@ static ReplyIntent words_read(MessageReply *r)
         r->event = reply_kept_event(r->words, r->arena);
         r->assignee = name.len > 0 ? reply_colleague(&r->config->roster, name, r->customer, clock_wall(), r->arena) : NULL;
         if (name.len > 0 && !r->assignee)
-                r->refusal = PHRASE("not assigned; please give the colleague's full name or email address");
+                r->refusal = assignment_refusal(r, name);
         const bool is_kept = r->event.data || (r->has_commitment && reply_begins_with(r->words, REPLY_KEPT, r->arena));
         intent.kind = r->assignee ? REPLY_NOT_MINE : is_kept ? REPLY_KEPT : REPLY_NOTE;
         return intent.kind == REPLY_NOTE && !r->refusal ? answer_read(r) : intent;

@@ -55,10 +55,11 @@ void command_people(Request *q, const PeopleArgs *a UNUSED, Session *session, Wa
         json_close(w, '}');
 }
 
-static Text owner_problem(const Roster *roster, Text owner, WallTime now)
+static Text owner_problem(const Roster *roster, Text owner, WallTime now, Arena *arena)
 {
         const char *reason = person_gone_reason(roster, owner, now);
-        return roster_is_ambiguous(roster, owner) ? TEXT("matches several people") : reason ? text_from(reason) : TEXT_NONE;
+        const Text ambiguity = roster_ambiguity_text(roster, owner, arena);
+        return ambiguity.data ? ambiguity : reason ? text_from(reason) : TEXT_NONE;
 }
 
 void command_territories(Request *q, const TerritoriesArgs *a UNUSED, Session *session, WallTime now)
@@ -72,7 +73,7 @@ void command_territories(Request *q, const TerritoriesArgs *a UNUSED, Session *s
                 if (!wall_before(now, t->from) && wall_before(now, t->until))
                         json_object(&q->json, J_TEXT("territory", t->pattern), J_TEXT("owner", t->owner),
                                     J_TIME("until", t->until.us == WALL_NEVER.us ? WALL_NONE : t->until),
-                                    J_TEXT("owner_problem", owner_problem(roster, t->owner, now)));
+                                    J_TEXT("owner_problem", owner_problem(roster, t->owner, now, q->arena)));
         json_close(&q->json, ']');
         json_close(&q->json, '}');
 }

@@ -9,10 +9,19 @@ enum {
         SLOTS_MIN = 16
 };
 
+typedef struct NameValues {
+        TextList list;
+        size_t capacity;
+} NameValues;
+
 typedef struct NameSlot {
         Text key;
-        Text value; /* The value is absent if the name is ambiguous. */
+        union {
+                Text value;
+                NameValues *values; /* if is_ambiguous */
+        };
         int rank;
+        bool is_ambiguous;
 } NameSlot;
 
 struct NameIndex {
@@ -66,6 +75,35 @@ static void index_grow(NameIndex *index)
                         *slot_find_by_key_or_empty(index, old.slots[i].key) = old.slots[i];
 }
 
+static TextList slot_values(NameSlot *slot)
+{
+        if (slot->is_ambiguous)
+                return slot->values->list;
+        return (TextList){ &slot->value, slot->key.data ? 1 : 0 };
+}
+
+static void values_append(NameValues *values, Text value, Arena *arena)
+{
+        TextList *list = &values->list;
+        list->texts = arena_grow(arena, list->texts, list->count, &values->capacity, sizeof(Text));
+        list->texts[list->count++] = value;
+}
+
+/* Only the latest value is compared, so that thousands of people with one shared address cost linear time. */
+static void slot_add_value(NameSlot *slot, Text value, Arena *arena)
+{
+        const TextList known = slot_values(slot);
+        if (text_equal(known.texts[known.count - 1], value))
+                return;
+        if (!slot->is_ambiguous) {
+                NameValues *values = arena_new_of(arena, NameValues);
+                values_append(values, slot->value, arena);
+                slot->values = values;
+                slot->is_ambiguous = true;
+        }
+        values_append(slot->values, value, arena);
+}
+
 void name_index_add_ranked(NameIndex *index, Text name, Text value, int rank)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(SCRATCH_BYTES);
@@ -76,12 +114,12 @@ void name_index_add_ranked(NameIndex *index, Text name, Text value, int rank)
                 index_grow(index);
         NameSlot *slot = slot_find_by_key_or_empty(index, key);
         if (!slot->key.data) {
-                *slot = (NameSlot){ arena_text(index->arena, key), value, rank };
+                *slot = (NameSlot){ .key = arena_text(index->arena, key), .value = value, .rank = rank };
                 index->count++;
         } else if (rank < slot->rank) {
-                *slot = (NameSlot){ slot->key, value, rank };
-        } else if (rank == slot->rank && !text_equal(slot->value, value)) {
-                slot->value = TEXT_NONE;
+                *slot = (NameSlot){ .key = slot->key, .value = value, .rank = rank };
+        } else if (rank == slot->rank) {
+                slot_add_value(slot, value, index->arena);
         }
 }
 
@@ -96,7 +134,7 @@ static bool is_ascii_kept_by_name_key(char c)
         return c > ' ' && c <= '~' && c != '`';
 }
 
-static const NameSlot *slot_find_by_name(const NameIndex *index, Text name)
+static NameSlot *slot_find_by_name(const NameIndex *index, Text name)
 {
         /* Every response's territory is looked up, and most are short codes in printable ASCII. */
         char lower[32];
@@ -111,7 +149,13 @@ static const NameSlot *slot_find_by_name(const NameIndex *index, Text name)
 
 Text name_index_find(const NameIndex *index, Text name)
 {
-        return slot_find_by_name(index, name)->value;
+        const NameSlot *slot = slot_find_by_name(index, name);
+        return slot->is_ambiguous ? TEXT_NONE : slot->value;
+}
+
+TextList name_index_find_all(const NameIndex *index, Text name)
+{
+        return slot_values(slot_find_by_name(index, name));
 }
 
 bool name_index_has(const NameIndex *index, Text name)

@@ -134,9 +134,10 @@ static void catch_all_check(Loader *l, const Setting *setting, Route *route)
                 l->config->absent_catch_all = id;
                 route->owner = substitute;
         }
-        const char *fault = has_row                    ? "is not active today according to people.csv"
-                            : roster_group(roster, id) ? "has no active members"
-                                                       : "is not in people.csv or groups.csv";
+        const char *fault = has_row                           ? "is not active today according to people.csv"
+                            : roster_group(roster, id)        ? "has no active members"
+                            : roster_is_ambiguous(roster, id) ? "is ambiguous" /* loader_recipient() lists the people */
+                                                              : "is not in people.csv or groups.csv";
         if (substitute.data)
                 setting_warning(l, setting, "owner %s of the last route %s (%s gets its cases)", quoted(l, id), fault,
                                 quoted(l, substitute));

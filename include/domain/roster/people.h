@@ -106,7 +106,9 @@ Text roster_resolve(const Roster *roster, Text written);
 Text roster_resolve_in_table(const Roster *roster, Text written);
 Text roster_resolve_with_leavers(const Roster *roster, Text written); /* also finds those whose rows were removed */
 bool roster_is_ambiguous(const Roster *roster, Text written);
-/* The same, but returns what was written if there is no unique match. */
+/* Returns "two people have this name: 10011, 10024", or TEXT_NONE unless roster_is_ambiguous(). */
+Text roster_ambiguity_text(const Roster *roster, Text written, Arena *arena);
+/* Like roster_resolve(), but returns what was written if there is no unique match. */
 Text roster_canonical_id(const Roster *roster, Text written);
 Text roster_canonical_territory(const Roster *roster, Text written); /* wildcards do not count */
 Text roster_canonical_unit(const Roster *roster, Text written);

@@ -25,4 +25,7 @@ void name_index_add_ranked(NameIndex *index, Text name, Text value, int rank);
 
 /* Returns the name's value, or TEXT_NONE if the name is unknown or ambiguous. */
 Text name_index_find(const NameIndex *index, Text name);
+/* Returns the name's values in the order in which they were added: none, one, or several if the name is ambiguous. A
+ * value is listed once if it was added in one run. The list belongs to the index. */
+TextList name_index_find_all(const NameIndex *index, Text name);
 bool name_index_has(const NameIndex *index, Text name); /* Returns true for an ambiguous name too. */

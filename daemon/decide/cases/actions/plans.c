@@ -291,6 +291,9 @@ int act_refuse_unknown(const Txn *tx, Act *act, Text given, const char *reason)
         const Text start = roster_start_text(roster, given, tx->now, tx->arena);
         if (start.data)
                 return act_refuse(tx->batch, act, TEXT_F, TEXT_ARG(start));
+        const Text ambiguity = roster_ambiguity_text(roster, given, tx->arena);
+        if (ambiguity.data)
+                return act_refuse(tx->batch, act, TEXT_F, TEXT_ARG(ambiguity));
         for (size_t i = 0; i < roster->person_count; i++) {
                 const Person *p = &roster->persons[i];
                 if (text_fold_equal(tx->arena, p->id, given) || text_fold_equal(tx->arena, p->name, given) ||

@@ -33,6 +33,12 @@ static void person_check(Loader *l, const Setting *group, Text id)
         Suggestion nearest = suggestion_for(person ? person->text : TEXT_NONE);
         if (!person || l->people_are_incomplete || roster_knows_person(l, id))
                 return;
+        const Text ambiguity = roster_ambiguity_text(&l->config->roster, id, l->scratch);
+        if (ambiguity.data) {
+                setting_fault(l, person, person->text, "person %s: %s; use the ID (the token is rejected)",
+                              quoted(l, person->text), ambiguity.data);
+                return;
+        }
         for (size_t i = 0; i < l->config->roster.person_count; i++)
                 suggestion_offer(&nearest, l->config->roster.persons[i].id);
         setting_fault(l, person, person->text, "person %s is not in people.csv%s (the token is rejected)", quoted(l, person->text),

@@ -51,6 +51,12 @@ static void keywords_offer(const Setting *where, RecipientKind kind, Suggestion 
 static void recipient_report(Loader *l, const Setting *where, const Recipient *recipient)
 {
         const Text name = recipient->name;
+        const Text ambiguity = roster_ambiguity_text(&l->config->roster, name, l->scratch);
+        if (ambiguity.data) {
+                setting_fault(l, where, name, TEXT_F " %s: %s; use the ID (the name is skipped)", TEXT_ARG(where->name),
+                              quoted(l, name), ambiguity.data);
+                return;
+        }
         Text rest = name, first = name;
         (void)text_split(&rest, ',', &first);
         Suggestion nearest = suggestion_for(first);

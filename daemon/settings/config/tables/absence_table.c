@@ -85,9 +85,10 @@ static Text cell_resolve_person_or_group(const AbsenceRow *row, int column)
         if (id.data && (column == AWAY_DELEGATE || roster_knows_person(l, id)))
                 return id;
         parties_offer(l, &nearest, false);
-        if (roster_is_ambiguous(&l->config->roster, written))
-                report_warning(l->report, row->file, row->line, "%s %s matches several people; use the exact ID",
-                               AWAY_CSV[column].name, quoted(l, written));
+        const Text ambiguity = roster_ambiguity_text(&l->config->roster, written, l->scratch);
+        if (ambiguity.data)
+                report_warning(l->report, row->file, row->line, "%s %s: %s; use the ID", AWAY_CSV[column].name,
+                               quoted(l, written), ambiguity.data);
         else if (!l->people_are_incomplete)
                 report_warning(l->report, row->file, row->line, "%s %s is not in people.csv and is ignored%s",
                                AWAY_CSV[column].name, quoted(l, written), suggestion_text(&nearest, l->scratch));

@@ -538,8 +538,9 @@ static Text party_resolve(const RosterRow *row, size_t column, Text written)
         if (row->list == LIST_TERRITORIES && roster_resolve_with_leavers(&l->config->roster, written).data) /* see config/vacancies.h */
                 return written;
         const char *effect = row->list == LIST_TERRITORIES ? TO_CATCH_ALL : "";
-        if (roster_is_ambiguous(&l->config->roster, written))
-                row_fault(row, "%s %s matches several people; use the exact ID%s", name, quoted(l, written), effect);
+        const Text ambiguity = roster_ambiguity_text(&l->config->roster, written, l->scratch);
+        if (ambiguity.data)
+                row_fault(row, "%s %s: %s; use the ID%s", name, quoted(l, written), ambiguity.data, effect);
         else
                 row_fault(row, "%s %s is not in people.csv or groups.csv%s%s", name, quoted(l, written),
                           nearest_party(l, written), effect);
@@ -768,7 +769,18 @@ static bool is_one_name(const Loader *l, Text text)
 {
         Text rest = text, first;
         return text_split(&rest, ',', &first) && !roster_knows_person(l, text_trim(first)) &&
-               roster_resolve(&l->config->roster, text).data;
+               (roster_resolve(&l->config->roster, text).data || roster_is_ambiguous(&l->config->roster, text));
+}
+
+static void unknown_member_report(const RosterRow *row, Text written)
+{
+        const Loader *l = row->l;
+        const Text ambiguity = roster_ambiguity_text(&l->config->roster, written, l->scratch);
+        if (ambiguity.data)
+                row_fault(row, "member %s: %s; use the ID (the member is skipped)", quoted(l, written), ambiguity.data);
+        else
+                row_fault(row, "member %s is not in people.csv%s (the member is skipped)", quoted(l, written),
+                          nearest_party(l, written));
 }
 
 /* A row for each, or several in one cell. last_group: for each person, the group that they were last added to. */
@@ -786,8 +798,7 @@ static void group_members(const RosterRow *row, Group *group, Text *members, con
                         const Group **last = &last_group[roster_first_row(roster, id)];
                         if (!roster_knows_person(l, id)) {
                                 if (id.len > 0 && !l->people_are_incomplete)
-                                        row_fault(row, "member %s is not in people.csv%s (the member is skipped)", quoted(l, id),
-                                                  nearest_party(l, id));
+                                        unknown_member_report(row, id);
                         } else if (*last == group) {
                                 row_warning(row, "member %s appears twice", quoted(l, id));
                         } else {
