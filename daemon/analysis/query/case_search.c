@@ -313,9 +313,9 @@ static uint64_t searched_fields(const Config *config, const TextSearch *search)
         if (search->number > 0 && search->words[0].len <= SHORT_NUMBER_DIGITS)
                 return fields;
         for (const Source *source = config->sources; source < config->sources + config->source_count; source++)
-                for (size_t i = 0; i < source->place_count; i++)
-                        if (source->places[i].label.len > 0)
-                                fields |= FIELD_BIT(source->places[i].field);
+                for (size_t i = 0; i < source_field_count(source); i++)
+                        if (source_field_at(source, i)->label.len > 0)
+                                fields |= FIELD_BIT(source_field_at(source, i)->field);
         return fields | FIELD_BIT(FIELD_CUSTOMER) | FIELD_BIT(FIELD_EMAIL) | FIELD_BIT(FIELD_PHONE);
 }
 

@@ -1,6 +1,7 @@
 /* open_store.c - the steps "store" and "describe": the response becomes a row, and its event is begun. */
 #include "cases/complaint_join.h"
 #include "opening.h"
+#include "rules/lookup.h"
 #include "store/cases.h"
 #include "store/id.h"
 #include "txn/case_view.h"
@@ -38,6 +39,7 @@ static Text decision_explanation_json(const CaseOpening *o, Arena *arena)
         JsonWriter w = json_writer(&b);
         json_open(&w, '{');
         json_field_text(&w, "rule", request->rule->name);
+        lookups_write_trail(request->response, arena, &w);
         json_key(&w, "rules");
         json_put_raw(&w, request->rules_trail);
         json_key(&w, "routes");

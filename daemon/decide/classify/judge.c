@@ -2,6 +2,7 @@
 
 #include "format/decode.h"
 #include "rules/connect.h"
+#include "rules/lookup.h"
 #include "rules/response_age.h"
 
 Sifted judge_sift(Classifier *classifier, const Config *config, const Source *source, Place *place, Text value)
@@ -203,6 +204,7 @@ const char *judge_explain(Classifier *classifier, const Config *config, const So
         json_field_time(w, "submitted_at", r->submitted);
         json_field_text(w, "submitted", text_from(submitted_note_text(r->submitted_note)));
         fields_write(r, w);
+        lookups_write_trail(r, scratch, w);
         const char *verdict = c.kind == RECORD_IGNORED ? ignored_write(r, w) : verdict_write(&c, scratch, w);
         json_close(w, '}');
         return verdict;

@@ -17,8 +17,11 @@ static int64_t vacancy_mark(const Vacancy *vacancy, Arena *arena)
 {
         const Party owner = vacancy->owner;
         const Text key = owner.person ? person_key(owner.person) : owner.group->id;
-        const Text what = vacancy->route ? arena_join(arena, TEXT("route "), vacancy->route->when_text)
-                                         : vacancy->territory->pattern;
+        Text what = vacancy->rows ? vacancy->rows->file : TEXT_NONE;
+        if (vacancy->route)
+                what = arena_join(arena, TEXT("route "), vacancy->route->when_text);
+        if (vacancy->territory)
+                what = vacancy->territory->pattern;
         const Text whole = arena_textf(arena, "%lld " TEXT_F "\n" TEXT_F, (long long)vacancy->from.us, TEXT_ARG(key),
                                        TEXT_ARG(what));
         return (int64_t)(text_hash(whole) >> 1) | 1;
@@ -49,8 +52,8 @@ static Text notice_text(const Config *config, const Vacancies *news, Arena *aren
         return arena_textf(arena,
                            "%s\n" TEXT_F
                            "\nWithout an owner, their cases go to the next route that matches, or else to "
-                           "the catch-all owner.\n\nWhat to do: Name a successor in closedloopd.conf (routes) or "
-                           "territories.csv, then run closedloopctl reload.",
+                           "the catch-all owner.\n\nWhat to do: Name a successor in closedloopd.conf (routes), "
+                           "territories.csv or the table named above, then run closedloopctl reload.",
                            has_begun ? "routes or territories have lost their owner"
                                      : "routes or territories will lose their owner",
                            TEXT_ARG(buffer_text(&lines)));

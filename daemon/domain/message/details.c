@@ -48,8 +48,8 @@ Details details_of(Response *r, const Language *language, Arena *arena)
 {
         Details details = { 0 };
         size_t capacity = 0;
-        for (size_t i = 0; r && r->source && i < r->source->place_count; i++) {
-                const FieldPlace *place = &r->source->places[i];
+        for (size_t i = 0; r && r->source && i < source_field_count(r->source); i++) {
+                const FieldPlace *place = source_field_at(r->source, i);
                 if (place->label.len == 0)
                         continue;
                 const Text value = value_format(response_value(r, place->field), place->unit, language, arena);

@@ -90,10 +90,11 @@ static const Value *clause_value(const Node *node, Response *r, Value *room)
         return room;
 }
 
-/* Staff cannot enter a country or a product with a complaint, so their absence says nothing about it. */
+/* Staff cannot enter a country or a product with a complaint, so their absence says nothing about it, unless a lookup
+ * fills them. */
 static bool could_be_given(const Response *r, FieldId field)
 {
-        return r->source != &SOURCE_MANUAL || field <= FIELD_TERRITORY;
+        return field <= FIELD_TERRITORY || !r->source || r->source->place_of[field] || !source_is_manual(r->source->name);
 }
 
 /* Without its "not". */

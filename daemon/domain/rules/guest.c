@@ -8,7 +8,7 @@ static bool has_identifying_detail(Response *r)
 {
         static const FieldId DETAILS[] = { FIELD_NAME, FIELD_ACCOUNT, FIELD_EMAIL, FIELD_PHONE };
         for (size_t i = 0; i < COUNT_OF(DETAILS); i++) {
-                const Text detail = response_text(r, DETAILS[i]);
+                const Text detail = response_own_text(r, DETAILS[i]);
                 if (detail.data && !placeholder_is_identity(detail))
                         return true;
         }
@@ -23,7 +23,7 @@ void guest_identify(Response *r)
                 return;
 
         /* A mapped customer field has fallen back to the address already, unless it lists that as a placeholder. */
-        const Text email = response_text(r, FIELD_EMAIL);
+        const Text email = response_own_text(r, FIELD_EMAIL);
         const bool is_by_address = !r->source->place_of[FIELD_CUSTOMER] && customer_is_address(email);
         Value *customer = &r->values[FIELD_CUSTOMER];
         customer->type = VALUE_TEXT;

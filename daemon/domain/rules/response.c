@@ -2,6 +2,7 @@
 
 #include "roster/people.h"
 #include "rules/connect.h"
+#include "rules/lookup.h"
 #include "rules/timestamp.h"
 #include "text/fold.h"
 #include "text/name_index.h"
@@ -27,6 +28,7 @@ static const char *const value_why_texts[WHY_MAX] = {
         [WHY_NO_LABEL] = "not one of its labels",
         [WHY_TOO_LONG] = "a list of more than 1000 items",
         [WHY_NOBODY] = "a placeholder",
+        [WHY_NOT_FOUND] = "not found by any lookup",
         [WHY_AMBIGUOUS] = "an ambiguous number (decimal or thousands separator?)",
         [WHY_CURRENCY] = "an amount in another currency than the field's unit",
         [WHY_ENCODED] = ("a base64 decimal without its scale (set the connector's decimal.handling.mode to string, or "
@@ -312,10 +314,10 @@ static void value_read(FieldType type, const FieldPlace *place, const JsonValue 
  * own, such as "guest/r-12", by which they can also be erased. */
 static Value placeholder_replace(Response *r, const FieldPlace *customer, Text placeholder, Text name)
 {
-        const Text email = response_text(r, FIELD_EMAIL);
+        const Text email = response_own_text(r, FIELD_EMAIL);
         if (customer_is_address(email) && !is_placeholder(customer, email))
                 return (Value){ .type = VALUE_TEXT, .text = email };
-        if (r->id.len > 0 && ((name.data && !placeholder_is_identity(name)) || response_text(r, FIELD_PHONE).data))
+        if (r->id.len > 0 && ((name.data && !placeholder_is_identity(name)) || response_own_text(r, FIELD_PHONE).data))
                 return (Value){ .type = VALUE_TEXT, .text = arena_join(r->arena, placeholder, TEXT("/"), r->id) };
         return value_unknown(WHY_NOBODY);
 }
@@ -471,8 +473,108 @@ static void field_read(Response *r, FieldId field, Value *ret)
         if (field == FIELD_TERRITORY && r->fields->roster)
                 ret->text = roster_canonical_territory(r->fields->roster, ret->text);
         if (field == FIELD_CUSTOMER && (is_placeholder(place, ret->text) || is_false_contact(r, place, value, ret->text)))
-                *ret = placeholder_replace(r, place, ret->text, response_text(r, FIELD_NAME));
+                *ret = placeholder_replace(r, place, ret->text, response_own_text(r, FIELD_NAME));
 }
+
+/* ---- lookups ---- */
+
+/* Spreadsheets keep several values in one cell. A comma may be part of a name, so it separates only for comparisons. */
+static Value cell_list_read(Text cell, Arena *arena)
+{
+        Text *items = NULL;
+        size_t count = 0, capacity = 0;
+        for (Text item; text_split(&cell, ';', &item);) {
+                items = arena_grow(arena, items, count, &capacity, sizeof(Text));
+                items[count] = text_trim(item);
+                count += items[count].len > 0;
+        }
+        if (count > LIST_ITEMS_MAX)
+                return value_unknown(WHY_TOO_LONG);
+        return (Value){ .type = VALUE_LIST, .list = { items, (uint32_t)count } };
+}
+
+Value field_value_of_cell(const FieldPlace *place, FieldType type, Text cell, Arena *arena)
+{
+        if (cell.len == 0 || is_missing_text(place, cell))
+                return value_unknown(WHY_NULL);
+        if (type == FIELD_TYPE_TEXT)
+                return (Value){ .type = VALUE_TEXT, .text = cell };
+        if (type == FIELD_TYPE_LIST)
+                return cell_list_read(cell, arena);
+        if (type == FIELD_TYPE_NUMBER)
+                return text_as_number(place, cell, false, arena);
+        Value value = { .type = VALUE_FLAG };
+        return flag_parse(cell, &value.flag) ? value : value_unknown(is_no_answer(cell) ? WHY_NULL : WHY_NOT_A_FLAG);
+}
+
+const LookupMatch *response_lookup_match(Response *r, const FieldLookup *lookup)
+{
+        const LookupMatch *known = response_recall(r, lookup);
+        if (known)
+                return known;
+
+        LookupMatch *match = arena_new_of(r->arena, LookupMatch);
+        if (lookup->is_of_territories) {
+                match->territory = roster_territory(r->fields->roster, response_text(r, FIELD_TERRITORY), r->place.record_time);
+                match->values = match->territory ? match->territory->values : NULL;
+        } else {
+                uint64_t key = LOOKUP_KEY_START;
+                for (size_t i = 0; i < lookup->key_count; i++)
+                        key = lookup_key_add(key, response_text(r, lookup->keys[i].field), r->arena);
+                match->row = lookup_table_find(&lookup->table, key);
+                if (match->row && match->row->conflict_line == 0)
+                        match->values = lookup_row_values(&lookup->table, match->row);
+        }
+        response_remember(r, lookup, match);
+        return match;
+}
+
+/* An unreadable value is in the record, and has to be reported. A default is not. */
+static bool record_lacks(Response *r, FieldId field, const Value *value)
+{
+        if (value->type == VALUE_UNKNOWN)
+                return !value_is_unreadable(value);
+        ValueWhy why;
+        const FieldPlace *place = r->source->place_of[field];
+        return place->fallback && !place_find(r, place, r->fields->fields[field].type, &why);
+}
+
+/* Replaces what field_read() has found, if the record lacks the field and a lookup has it. */
+static void field_look_up(Response *r, FieldId field, Value *value)
+{
+        if (!record_lacks(r, field, value))
+                return;
+        r->looked_up |= UINT64_C(1) << field;
+        for (const FieldLookup *lookup = r->fields->lookups; lookup < r->fields->lookups + r->fields->lookup_count; lookup++) {
+                const Value *values = lookup->filled_fields >> field & 1 ? response_lookup_match(r, lookup)->values : NULL;
+                const Value *found = values ? &values[lookup_field_index(lookup, field)] : NULL;
+                if (!found || found->type == VALUE_UNKNOWN)
+                        continue;
+                *value = *found;
+                if (field == FIELD_TERRITORY)
+                        value->text = roster_canonical_territory(r->fields->roster, value->text);
+                return;
+        }
+        const FieldPlace *place = r->source ? r->source->place_of[field] : NULL;
+        if (value->type == VALUE_UNKNOWN && place && place->path_count == 0)
+                *value = value_unknown(WHY_NOT_FOUND);
+}
+
+bool response_is_looked_up(Response *r, FieldId field)
+{
+        return response_value(r, field)->type != VALUE_UNKNOWN && (r->looked_up >> field & 1);
+}
+
+Text response_own_text(Response *r, FieldId field)
+{
+        if (r->read >> field & 1)
+                return r->looked_up >> field & 1 ? TEXT_NONE : response_text(r, field);
+        Value own; /* A lookup's key may be the customer, who is being read. */
+        field_read(r, field, &own);
+        return own.type == VALUE_TEXT ? own.text : TEXT_NONE;
+}
+
+/* ---- values ---- */
 
 const Value *response_value(Response *r, FieldId field)
 {
@@ -480,6 +582,8 @@ const Value *response_value(Response *r, FieldId field)
         Value *value = &r->values[field];
         if (!(r->read & UINT64_C(1) << field)) {
                 field_read(r, field, value);
+                if (r->fields->lookup_fields >> field & 1)
+                        field_look_up(r, field, value);
                 r->read |= UINT64_C(1) << field;
         }
         return value;
@@ -487,7 +591,9 @@ const Value *response_value(Response *r, FieldId field)
 
 bool response_has(Response *r, FieldId field)
 {
-        return response_value(r, field)->type != VALUE_UNKNOWN && !(field == FIELD_CUSTOMER && r->lacks_customer_id);
+        if (response_value(r, field)->type == VALUE_UNKNOWN || (r->looked_up >> field & 1))
+                return false;
+        return !(field == FIELD_CUSTOMER && r->lacks_customer_id);
 }
 
 Text response_text(Response *r, FieldId field)
@@ -529,7 +635,7 @@ uint64_t response_fields_in_broken_json(Response *r)
 Text response_near(Response *r, FieldId field, Arena *arena)
 {
         const FieldPlace *place = r->source->place_of[field];
-        bool is_absent = place && !response_has(r, field) && response_value(r, field)->why == WHY_ABSENT;
+        bool is_absent = place && place->path_count > 0 && !response_has(r, field) && response_value(r, field)->why == WHY_ABSENT;
         return is_absent ? path_near(&place->paths[0], r->root, &r->embedded, arena) : TEXT_NONE;
 }
 
@@ -724,6 +830,7 @@ static void response_begin(Response *r, const FieldTable *fields, const JsonValu
         r->read = 0;
         r->has_doubt = false;
         r->ambiguous_fields = 0;
+        r->looked_up = 0;
 }
 
 static uint64_t content_hash(const JsonValue *value, uint64_t seed)
@@ -819,6 +926,25 @@ void response_keep(Response *r, Arena *arena)
         r->folded = NULL;
 }
 
+void response_look_up(Response *r)
+{
+        must(!r->root);
+        uint64_t lacking = 0;
+        for (uint64_t rest = r->fields->lookup_fields; rest != 0; rest &= rest - 1) {
+                const FieldId field = (FieldId)__builtin_ctzll(rest);
+                if (!response_has(r, field))
+                        lacking |= UINT64_C(1) << field;
+        }
+
+        r->read &= ~lacking;
+        r->folded = NULL;
+        for (; lacking != 0; lacking &= lacking - 1) {
+                const FieldId field = (FieldId)__builtin_ctzll(lacking);
+                (void)response_value(r, field);
+                value_keep(&r->values[field], r->arena);
+        }
+}
+
 Text value_written(const Value *value, Arena *arena)
 {
         Buffer b = buffer_in(arena);
@@ -832,14 +958,21 @@ uint64_t response_merge(Response *r, Response *later, uint64_t skipped)
         uint64_t changed = 0;
         for (size_t field = 0; field < r->fields->count; field++) {
                 const Value *was = response_value(r, (FieldId)field), *is = response_value(later, (FieldId)field);
-                if (field == FIELD_SUBMITTED || (skipped >> field & 1) || !response_has(later, (FieldId)field) ||
-                    text_equal(value_written(was, r->arena), value_written(is, r->arena)))
+                if (field == FIELD_SUBMITTED || (skipped >> field & 1) || !response_has(later, (FieldId)field))
+                        continue;
+                r->looked_up &= ~(UINT64_C(1) << field);
+                if (text_equal(value_written(was, r->arena), value_written(is, r->arena)))
                         continue;
                 r->values[field] = *is;
                 value_keep(&r->values[field], r->arena);
                 changed |= UINT64_C(1) << field;
         }
         r->folded = NULL;
+        for (size_t i = 0; i < r->fields->lookup_count; i++)
+                if (changed & r->fields->lookups[i].key_fields) {
+                        response_look_up(r);
+                        break;
+                }
         return changed;
 }
 
@@ -907,42 +1040,54 @@ static bool is_unsplit(const Value *value)
         return memchr(item.data, ',', item.len) || memchr(item.data, ';', item.len);
 }
 
+static void field_names_put(const FieldTable *table, const char *key, uint64_t fields, JsonWriter *w)
+{
+        if (fields == 0)
+                return;
+        json_field_open(w, key, '[');
+        for (; fields != 0; fields &= fields - 1)
+                json_put_text(w, table->fields[__builtin_ctzll(fields)].name);
+        json_close(w, ']');
+}
+
+static uint64_t field_names_read(const FieldTable *table, const JsonValue *names)
+{
+        uint64_t fields = 0;
+        FieldId field;
+        for (JsonWalk walk = json_walk(names); json_next(&walk);)
+                if (field_find(table, json_text(walk.value), &field))
+                        fields |= UINT64_C(1) << field;
+        return fields;
+}
+
 void response_store_fields(Response *r, JsonWriter *w)
 {
-        size_t unsplit_count = 0;
+        uint64_t unsplit = 0, looked_up = 0;
         json_open(w, '{');
         fields_put(r, w);
         for (size_t field = 0; field < r->fields->count; field++) {
-                if (!is_unsplit(value_raw(response_value(r, (FieldId)field))))
-                        continue;
-                if (unsplit_count++ == 0)
-                        json_field_open(w, UNSPLIT_KEY, '[');
-                json_put_text(w, r->fields->fields[field].name);
+                const Value *value = response_value(r, (FieldId)field);
+                unsplit |= (uint64_t)is_unsplit(value_raw(value)) << field;
+                looked_up |= (uint64_t)(value->type != VALUE_UNKNOWN) << field & r->looked_up;
         }
-        if (unsplit_count > 0)
-                json_close(w, ']');
+        field_names_put(r->fields, UNSPLIT_KEY, unsplit, w);
+        field_names_put(r->fields, LOOKED_UP_KEY, looked_up, w);
         json_close(w, '}');
-}
-
-static bool is_stored_unsplit(const JsonValue *object, Text name)
-{
-        for (JsonWalk walk = json_walk(json_get(object, TEXT(UNSPLIT_KEY))); json_next(&walk);)
-                if (text_equal(json_text(walk.value), name))
-                        return true;
-        return false;
 }
 
 void response_read_fields(const JsonValue *object, const FieldTable *fields, Arena *arena, Response *r)
 {
         response_begin(r, fields, NULL, arena);
         r->entered_by = json_text(json_get(object, TEXT(ENTERED_BY_KEY)));
+        if (fields->lookup_count > 0)
+                r->looked_up = field_names_read(fields, json_get(object, TEXT(LOOKED_UP_KEY)));
         for (size_t field = 0; field < fields->count; field++) {
                 const JsonValue *value = json_get(object, fields->fields[field].name);
                 r->values[field] = value_unknown(WHY_ABSENT);
                 if (value)
                         value_read(fields->fields[field].type, NULL, value, arena, &r->values[field]);
                 if (r->values[field].type == VALUE_LIST)
-                        r->values[field].list.is_array = is_stored_unsplit(object, fields->fields[field].name);
+                        r->values[field].list.is_array = field_names_read(fields, json_get(object, TEXT(UNSPLIT_KEY))) >> field & 1;
                 r->read |= UINT64_C(1) << field;
         }
 }

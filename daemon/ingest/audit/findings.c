@@ -134,8 +134,9 @@ static int rule_change_notify(const Audit *a, Txn *tx)
         buffer_put_count(&b, a->outcomes[AUDIT_RULE_CHANGED], "earlier response");
         return outbox_notify_operators(
                 tx, arena_textf(tx->arena,
-                                "the changed rules would flag earlier responses\nThe changed rules would "
+                                "the changed rules would flag earlier responses\nThe changed rules%s would "
                                 "flag " TEXT_F " from source \"" TEXT_F "\". What to do: " TEXT_F,
+                                a->config->fields.lookup_count > 0 ? " or lookup tables" : "",
                                 TEXT_ARG(buffer_text(&b)), TEXT_ARG(a->source->name), TEXT_ARG(replay_advice(a))));
 }
 

@@ -5,6 +5,7 @@
 #include "format/decode.h"
 #include "outbox/outbox.h"
 #include "rules/guest.h"
+#include "rules/lookup.h"
 
 enum {
         PERIODS_MAX = 100
@@ -14,6 +15,7 @@ struct RulePeriod {
         WallTime until;
         RuleSet rules;
         const JsonValue *source; /* the audited source's settings then; NULL if no source had its name or topic */
+        bool may_have_excluded;  /* A lookup's table has changed since, and an exclusion reads it. */
 };
 
 /* Hashes the source's `ignore` and `split` settings, which decide which records are responses. */
@@ -103,6 +105,25 @@ static int source_settings_record(Txn *tx, const Source *source)
         return r < 0 ? r : store_audit_save(store, &row);
 }
 
+/* Returns a checksum of the lookups' tables that decide whether a response is flagged; 0 if none does. */
+static int64_t deciding_tables_checksum(const Config *config)
+{
+        uint64_t reads = 0;
+        for (const Rule *rule = config->rules.rules; rule < config->rules.rules + config->rules.count; rule++)
+                reads |= expr_reads(rule->when);
+        for (const Source *source = config->sources; source < config->sources + config->source_count; source++)
+                reads |= source->ignore ? expr_reads(source->ignore) : 0;
+        return (int64_t)lookups_checksum(&config->fields, reads);
+}
+
+/* Returns the settings up to their last member, "tables", which changes with every nightly export. */
+static Text settings_without_tables(Text settings)
+{
+        const Text member = TEXT(",\"tables\":");
+        const char *at = memmem(settings.data, settings.len, member.data, member.len);
+        return at ? (Text){ settings.data, (size_t)(at - settings.data) } : settings;
+}
+
 static Text settings_json(const Config *config, Arena *arena)
 {
         Buffer b = buffer_in(arena);
@@ -123,6 +144,8 @@ static Text settings_json(const Config *config, Arena *arena)
                             J_BOOL("replaces_empty_customer", true)); /* false in some stored periods */
         }
         json_close(&w, '}');
+        if (deciding_tables_checksum(config) != 0)
+                json_field_integer(&w, "tables", deciding_tables_checksum(config));
         json_close(&w, '}');
         return buffer_text(&b);
 }
@@ -165,6 +188,12 @@ static void rule_period_parse(const Audit *a, Text settings, RulePeriod *period)
                 if (text_equal(json_text(json_get(walk.value, TEXT("topic"))), a->source->topic) ||
                     (!period->source && text_equal(walk.key, a->source->name)))
                         period->source = walk.value;
+        int64_t tables = 0;
+        (void)json_integer(json_get(root, TEXT("tables")), &tables);
+        const uint64_t changed_fields =
+                tables != deciding_tables_checksum(a->config) ? a->config->fields.lookup_fields : 0;
+        period->may_have_excluded = a->source->ignore && (expr_reads(a->source->ignore) & changed_fields);
+
         const JsonValue *list = json_get(root, TEXT("rules"));
         Rule *rules = arena_array(a->arena, Rule, json_count(list));
         period->rules = (RuleSet){ .rules = rules, .scaled_fields = a->config->rules.scaled_fields };
@@ -178,11 +207,15 @@ static void rule_period_parse(const Audit *a, Text settings, RulePeriod *period)
                                  (unsigned)flags, &when, &fault) < 0 ||
                     (uint64_t)models != expr_model_checksum(when))
                         continue; /* the rule's field or model is gone, so its verdict cannot be reproduced */
-                rules[period->rules.count++] = (Rule){
+                const Rule rule = {
                         .when = when,
                         .then = json_is_true(json_get(walk.value, TEXT("calls"))) ? THEN_CALL : THEN_NOTE,
                         .overrides = json_is_true(json_get(walk.value, TEXT("overrides"))),
                 };
+                if ((expr_reads(when) & changed_fields) == 0)
+                        rules[period->rules.count++] = rule;
+                else /* Earlier tables are not kept, so this verdict cannot be reproduced either. */
+                        period->may_have_excluded |= rule.overrides && rule.then != THEN_CALL;
         }
 }
 
@@ -203,7 +236,8 @@ int rule_history_load(Audit *a, Store *store)
         a->periods = arena_array(a->arena, RulePeriod, (size_t)MAX_OF(count, 1));
         a->period_count = 0;
         a->configured_since = a->mapped_since = WALL_NONE;
-        const bool is_recorded = count > 0 && text_equal(rows[0].settings, settings_json(a->config, a->arena));
+        const Text current = settings_json(a->config, a->arena);
+        const bool is_recorded = count > 0 && text_equal(rows[0].settings, current);
         for (int i = is_recorded ? 1 : 0; i < count; i++) {
                 const WallTime until = i > 0 ? rows[i - 1].since : wall_later(rows[0].since, a->config->loaded_at);
                 if (!wall_before(a->since, until))
@@ -211,7 +245,9 @@ int rule_history_load(Audit *a, Store *store)
                 RulePeriod *period = &a->periods[a->period_count++];
                 period->until = until;
                 rule_period_parse(a, rows[i].settings, period);
-                if (period->source)
+                const bool is_same =
+                        text_equal(settings_without_tables(rows[i].settings), settings_without_tables(current));
+                if (period->source && !is_same)
                         a->configured_since = wall_later(a->configured_since, until);
                 if (is_mapped_differently(a, period))
                         a->mapped_since = wall_later(a->mapped_since, until);
@@ -229,8 +265,9 @@ PastVerdict rule_history_classify(const Audit *a, Response *r, Arena *scratch)
                         continue;
                 Verdict verdict;
                 rules_judge(&p->rules, r, scratch, &verdict);
-                past.was_unflagged |= verdict.kind != VERDICT_CALL;
-                past.was_last_unflagged |= verdict.kind != VERDICT_CALL && !wall_before(p->until, a->state.audited_at);
+                const bool was_unflagged = verdict.kind != VERDICT_CALL || p->may_have_excluded;
+                past.was_unflagged |= was_unflagged;
+                past.was_last_unflagged |= was_unflagged && !wall_before(p->until, a->state.audited_at);
                 const bool had_customer = json_is_true(json_get(p->source, TEXT("replaces_empty_customer")))
                                                   ? response_names_customer(r)
                                                   : response_has(r, FIELD_CUSTOMER);

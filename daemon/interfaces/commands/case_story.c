@@ -240,7 +240,7 @@ static int tale_read(Tale *tale)
         tale->mask = deeds_mask(deeds, t->config, !tale->deeds.may_quote, t->q->arena);
         for (size_t i = 0; i < deeds->answer_count; i++)
                 step_add(tale, deeds->answers[i].submitted,
-                         deeds->answers[i].source == &SOURCE_MANUAL ? PHRASE("%who% entered the complaint.")
+                         source_is_manual(deeds->answers[i].source->name) ? PHRASE("%who% entered the complaint.")
                                                                     : PHRASE("The customer responded to the survey."),
                          deeds->answers[i].entered_by, TEXT_NONE, false);
         if (case_mode_tells_nobody(tale->fact.mode))

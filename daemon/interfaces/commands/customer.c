@@ -8,6 +8,7 @@
 #include "jobs/commands.h"
 #include "outbox/sync.h"
 #include "query/customer_search.h"
+#include "rules/lookup.h"
 #include "runtime/rotation.h"
 #include "store/case_scan.h"
 #include "store/dead_letters.h"
@@ -401,6 +402,20 @@ static void inquiry_run(void *userdata, Session *session, WallTime now)
         n->scratch = arena_free(n->scratch);
 }
 
+/* The lookups' files, each once. */
+static void tables_write(const FieldTable *fields, JsonWriter *w)
+{
+        json_field_open(w, "tables", '[');
+        for (const FieldLookup *lookup = fields->lookups; lookup < fields->lookups + fields->lookup_count; lookup++) {
+                const FieldLookup *first = fields->lookups;
+                while (!text_equal(first->file, lookup->file))
+                        first++;
+                if (first == lookup && !lookup->is_of_territories)
+                        json_put_text(w, lookup->file);
+        }
+        json_close(w, ']');
+}
+
 static void proof_write(const Inquiry *n)
 {
         JsonWriter *w = &n->q->json;
@@ -437,6 +452,7 @@ static void proof_write(const Inquiry *n)
         for (size_t i = 0; i < n->copy_count; i++)
                 json_object(w, J_TEXT("file", n->copies[i].file), J_TIME("expires_at", n->copies[i].expires_at));
         json_close(w, ']');
+        tables_write(&config->fields, w);
         json_field_open(w, "backups", '[');
         for (size_t i = 0; i < n->backup_count; i++)
                 json_put_text(w, n->backups[i]);

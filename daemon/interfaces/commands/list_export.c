@@ -87,8 +87,8 @@ static void custom_field_labels_collect(const Config *config, Arena *arena, List
 {
         export->labels = arena_array(arena, Text, config->source_count * FIELDS_MAX);
         for (const Source *source = config->sources; source < config->sources + config->source_count; source++)
-                for (size_t i = 0; i < source->place_count; i++) {
-                        const Text label = source->places[i].label;
+                for (size_t i = 0; i < source_field_count(source); i++) {
+                        const Text label = source_field_at(source, i)->label;
                         if (label.len > 0 && !text_is_among(label, export->labels, export->label_count))
                                 export->labels[export->label_count++] = arena_text(arena, label);
                 }

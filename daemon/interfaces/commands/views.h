@@ -66,6 +66,8 @@
 #define ROUTES_TRAIL(list) \
         TRAIL(list, "{route}{?name} {name}{/}", "{?why}; {why:prose}{/}{?informed}; inform: {*informed}{.:person}{,}{/}{/}{*not_informed}; not informed: {.:prose}{/}")
 
+#define LOOKUPS_TRAIL(list) "{*" list "}    {file:20} {~}{result:prose}{/}\n{/}"
+
 #define NEAR_KEYS "{?near}available keys\n{*near}    {~}{.}{/}\n{/}{/}"
 
 /* What is read from one message, and what becomes of it. */
@@ -75,6 +77,7 @@
         "fields\n" \
         "{*fields}    {name:20} {~}{?why}({why}){;}{value}{/}{?remedy}; {remedy}{/}{/}\n{/}" \
         NEAR_KEYS \
+        "{?lookups}lookups\n" LOOKUPS_TRAIL("lookups") "{/}" \
         "rules\n" TRAIL("rules", "{rule}", "") \
         "{?routes}routes\n" ROUTES_TRAIL("routes") "{/}" \
         "verdict   {verdict}\n" \
@@ -229,6 +232,7 @@ static const char WHY[] =
         "{?changes}  {changes:+change}{?withdrawn}, no longer needs a call{/}; the fields are current, and the rules are as evaluated when it joined the case\n{/}"
         "  fields\n" STORED_FIELDS
         "{?trail.erased}  erased: the customer's comments{?trail.erased=person}, their identity{/} and the rule and route results\n{;}"
+        "{?trail.lookups}  lookups\n" LOOKUPS_TRAIL("trail.lookups") "{/}"
         "  rules\n" TRAIL("trail.rules", "{rule}", "{?note} [{note}]{/}")
         "  routes\n" ROUTES_TRAIL("trail.routes") "{/}{/}" PAGE
         "{?acts}actions\n{*acts}" EVENT_LINE "{/}{/}"
@@ -488,6 +492,7 @@ static const char FORGET[] =
         "{?postgresql}  PostgreSQL    {~}the old rows stay in its files until VACUUM FULL, and in its write-ahead log and "
         "WAL archives for as long as those are kept{/}\n{/}"
         "{*copy_details}  copy          {file}{?expires_at}: will be deleted automatically at {expires_at:time}{/}\n{/}"
+        "{*tables}  table         {.}: the customer's row, if it has one\n{/}"
         "{*backups}  backup        {.}\n{/}"
         "  backups       {~}all existing ones{?last_backup}, such as {last_backup}{/}; a restore on this machine "
         "repeats the erasure{/}\n{/}{/}{/}";

@@ -6,6 +6,7 @@
 #include "config/known_people.h"
 #include "config/roster_load.h"
 #include "config/vacancies.h"
+#include "rules/lookup.h"
 
 /* Why somebody has to be reachable: the first reason found, a row of people.csv each. */
 typedef struct CrossCheck {
@@ -184,6 +185,9 @@ static void vacancies_warn(Loader *l)
                 const char *cause = vacancy_cause(v, l->scratch).data;
                 if (v->route)
                         setting_warning(l, route_setting(l, v->route), "%s; name a successor", cause);
+                else if (v->rows)
+                        report_warning(l->report, v->rows->file, v->rows->line, "%s; name a successor in %zu %s", cause,
+                                       v->rows->rows, v->rows->rows == 1 ? "row" : "rows");
                 else
                         row_report(&l->territory_rows[v->territory - config->roster.territories], true, "%s; name a successor", cause);
         }
@@ -645,7 +649,8 @@ void config_write_unused(const Config *config, const Config *running, Buffer *b)
                             "\"Mo-Fr 09:00-17:00\", or hours = \"24/7\" if that is intended\n",
                             TEXT_ARG(config->tree->main->file), TEXT_ARG(owner));
         unread_scores_write(config, b);
-        if (config->roster.territory_count > 0 && !routes_have_owner(&config->routes, ROUTE_OWNER_TERRITORY))
+        if (config->roster.territory_count > 0 && !routes_have_owner(&config->routes, ROUTE_OWNER_TERRITORY) &&
+            !lookup_of_territories(&config->fields))
                 territories_warn(config, b);
         if (config->roster.group_count > 0 && !uses_groups(config))
                 buffer_putf(

@@ -71,7 +71,7 @@ const Source *config_source(const Config *config, Text name)
 
 const Source *config_response_source(const Config *config, Text name)
 {
-        return source_is_manual(name) ? &SOURCE_MANUAL : config_source(config, name);
+        return source_is_manual(name) ? &config->manual_source : config_source(config, name);
 }
 
 bool config_has_accounts(const Config *config)

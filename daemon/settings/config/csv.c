@@ -119,7 +119,7 @@ static void unused_headings_report(const CsvReader *c)
 {
         Arena *arena = c->report->arena;
         Buffer unused = buffer_in(arena);
-        for (size_t i = 0; i < c->width && !c->mapping; i++) {
+        for (size_t i = 0; i < c->width && c->layout->name && !c->mapping; i++) {
                 Suggestion nearest = suggestion_for(c->headings[i]);
                 if (c->is_taken[i] || text_is_empty(c->headings[i]))
                         continue;
@@ -151,6 +151,22 @@ static const char *one_cell_fault(const CsvReader *c)
                "save it again";
 }
 
+/* The headings are not listed, because a file without any would show a customer's row. */
+static void missing_column_report(const CsvReader *c, const CsvColumn *column)
+{
+        if (!column->is_named_by_user) {
+                csv_error(c, "column \"%s\" is missing; if it has another heading, set columns.%s.%s", column->name,
+                          c->layout->name, column->name);
+                return;
+        }
+        Suggestion nearest = suggestion_for(text_from(column->name));
+        for (size_t i = 0; i < c->width; i++)
+                if (!c->is_taken[i])
+                        suggestion_offer(&nearest, c->headings[i]);
+        csv_error(c, "column %s, which a lookup reads, is missing%s", report_quote(c->report->arena, nearest.wanted),
+                  suggestion_text(&nearest, c->report->arena));
+}
+
 static void header_read(CsvReader *c)
 {
         const CsvLayout *layout = c->layout;
@@ -168,7 +184,7 @@ static void header_read(CsvReader *c)
                 column_place(c, &layout->columns[i], &c->places[i]);
                 found += c->places[i].count;
         }
-        if (found == 0) {
+        if (found == 0 && layout->name) {
                 csv_error(c, "found no column named %s; put the headings (%s) in one of the first %d rows, or map "
                              "your own headings in columns.%s",
                           required_column_names(c), column_names(c), CSV_TITLE_ROWS_MAX, layout->name);
@@ -177,8 +193,7 @@ static void header_read(CsvReader *c)
         unused_headings_report(c);
         for (size_t i = 0; i < layout->column_count; i++)
                 if (layout->columns[i].is_required && c->places[i].count == 0)
-                        csv_error(c, "column \"%s\" is missing; if it has another heading, set columns.%s.%s",
-                                  layout->columns[i].name, layout->name, layout->columns[i].name);
+                        missing_column_report(c, &layout->columns[i]);
 }
 
 /* ---- Rows that are not data ---- */

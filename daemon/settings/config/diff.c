@@ -261,11 +261,14 @@ static ListTable rows_only_in(const Differ *d, const ListTable *table, const Lis
 
 static void tables_compare(Differ *d, ListId list, const ListTable *before, const ListTable *next)
 {
-        const ListTable was = rows_only_in(d, before, next), is = rows_only_in(d, next, before);
+        /* A lookup may have added columns to one of them. */
+        ListTable old = *before, new = *next;
+        old.column_count = new.column_count = MIN_OF(before->column_count, next->column_count);
+        const ListTable was = rows_only_in(d, &old, &new), is = rows_only_in(d, &new, &old);
         size_t i = 0, j = 0;
         while ((i < was.count || j < is.count) && d->budget_bytes >= EDIT_MEMORY_BYTES) {
                 const int order = i == was.count ? 1 : j == is.count ? -1 : text_compare(was.rows[i][0], is.rows[j][0]);
-                rows_compare(d, list, next, order <= 0 ? was.rows[i] : NULL, order >= 0 ? is.rows[j] : NULL);
+                rows_compare(d, list, &new, order <= 0 ? was.rows[i] : NULL, order >= 0 ? is.rows[j] : NULL);
                 i += order <= 0;
                 j += order >= 0;
         }

@@ -16,7 +16,7 @@ struct SeenFile {
         Text name, content;
 };
 
-static int edition_file(Text files, Text name, Arena *arena, Text *ret)
+int edition_file(Text files, Text name, Arena *arena, Text *ret)
 {
         Buffer head = buffer_in(arena);
         base64_put(&head, name);
@@ -45,7 +45,7 @@ const ConfigFile *config_file_find(const ConfigFile *first, Text name)
         return first;
 }
 
-static void file_remember(Loader *l, Text name, Text content)
+void loader_remember_file(Loader *l, Text name, Text content)
 {
         if (!l->tree || config_file_find(l->tree->files, name))
                 return;
@@ -68,7 +68,7 @@ int loader_read_bytes(Loader *l, Arena *arena, Text name, size_t bytes_max, Text
         if (r >= 0 && !l->purpose.own)
                 loader_note(l, kept_as, *ret);
         if (r >= 0)
-                file_remember(l, name, *ret);
+                loader_remember_file(l, name, *ret);
         return r;
 }
 

@@ -1,6 +1,7 @@
 /* load.c - files in, one configuration out: all that is read, in the order in which one needs the other. */
 #include "config/channel_usage.h"
 #include "config/loader.h"
+#include "config/lookup_load.h"
 #include "config/outbound.h"
 
 #include <errno.h>
@@ -278,6 +279,8 @@ static void parts_load(void *userdata)
                 load_routes,
                 load_reports,
                 load_kept_numbers,
+                load_lookups_complete,
+                load_lookup_owners,
                 load_drill,
                 load_customer_messages,
                 load_templates,
@@ -304,6 +307,7 @@ static Loader loader_begin(const char *path, WallTime now, const Text *lists, Pu
                 .references = 1,
                 .loaded_at = now,
                 .zone = &ZONE_UTC,
+                .manual_source = SOURCE_MANUAL,
                 .path = arena_text(arena, text_from(path)),
                 /* "/x.conf" is in "/", "x.conf" in the folder where we are. */
                 .folder = arena_text(arena, slash ? (Text){ path, MAX_OF((size_t)(slash - path), 1u) } : TEXT(".")),
@@ -362,9 +366,10 @@ int config_load_to_run(const char *path, WallTime now, bool is_start, Report *re
         return config_make(path, now, NULL, (Purpose){ .needs_room = true, .is_start = is_start }, report, ret);
 }
 
-int config_load_with(const char *path, WallTime now, const Text lists[LIST_MAX], Report *report, Config **ret)
+int config_load_with(const char *path, WallTime now, const Text lists[LIST_MAX], const TableCopy *copies, Report *report,
+                     Config **ret)
 {
-        return config_make(path, now, lists, (Purpose){ .needs_room = true, .is_start = true }, report, ret);
+        return config_make(path, now, lists, (Purpose){ .copies = copies, .needs_room = true, .is_start = true }, report, ret);
 }
 
 int config_load_trial(const char *path, WallTime now, Report *report, Config **ret)
@@ -508,4 +513,33 @@ Roster config_roster_read(const Config *config, const Text *lists, Text known_pe
                 return earlier.roster;
         arena_rewind(arena, mark);
         return (Roster){ .tables = arena_array(arena, ListTable, LIST_MAX) };
+}
+
+typedef struct LookupsRead {
+        Loader l;
+        FieldLookup *lookups;
+} LookupsRead;
+
+static void lookups_part_load(void *userdata)
+{
+        LookupsRead *read = userdata;
+        for (size_t i = 0; i < read->l.config->fields.lookup_count; i++)
+                lookup_rows_recall(&read->l, &read->lookups[i]);
+}
+
+const FieldLookup *config_lookups_read(const Config *config, const TableCopy *copies, Arena *arena)
+{
+        const size_t count = config->fields.lookup_count;
+        if (count == 0)
+                return NULL;
+        CLEANUP(report_freep) Report *ignored = report_new();
+        Config earlier = *config;
+        const ArenaMark mark = arena_mark(arena);
+        LookupsRead read = { loader_in(arena, WALL_NONE, &earlier, ignored), arena_array(arena, FieldLookup, count) };
+        read.l.purpose.copies = copies;
+        memcpy(read.lookups, config->fields.lookups, count * sizeof(FieldLookup));
+        if (memory_bound_run(lookups_part_load, &read))
+                return read.lookups;
+        arena_rewind(arena, mark);
+        return config->fields.lookups;
 }

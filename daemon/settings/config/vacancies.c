@@ -71,12 +71,21 @@ Vacancies vacancies_find(const Config *config, WallTime now, Arena *arena)
                 if (vacancy_resolve(roster, row->owner, now, wall_later(now, row->from), row->until, &vacancy))
                         vacancy_add(&all, vacancy, arena);
         }
+        for (const TableOwner *rows = config->table_owners; rows; rows = rows->next) {
+                Vacancy vacancy = { .rows = rows };
+                if (vacancy_resolve(roster, rows->name, now, now, WALL_NEVER, &vacancy))
+                        vacancy_add(&all, vacancy, arena);
+        }
         return all;
 }
 
 Text vacancy_subject(const Config *config, const Vacancy *vacancy, Arena *arena)
 {
         const Route *route = vacancy->route;
+        const TableOwner *rows = vacancy->rows;
+        if (rows)
+                return arena_textf(arena, TEXT_F " (%zu %s of \"" TEXT_F "\")", TEXT_ARG(rows->file), rows->rows,
+                                   rows->rows == 1 ? "row" : "rows", TEXT_ARG(rows->name));
         if (!route)
                 return arena_join(arena, TEXT("territory "), vacancy->territory->pattern);
         const size_t number = (size_t)(route - config->routes.routes) + 1;

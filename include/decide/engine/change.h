@@ -19,6 +19,8 @@ typedef enum ChangeKind {
         CHANGE_RULES,
         CHANGE_OWNERS,    /* `gone` counts the people who stay, but lose territories to others. */
         CHANGE_ADDRESSES, /* `gone` counts the people who get an address that belonged to somebody who stays. */
+        CHANGE_ROWS,       /* of the lookups' files */
+        CHANGE_ROW_OWNERS, /* `gone` counts those rows whose owner stays, but is no longer named in them. */
         CHANGE_KIND_MAX,
 } ChangeKind;
 
@@ -51,7 +53,7 @@ typedef struct Change {
 
 /* Compares `next` with the session's configuration, and works out the effect on open cases. */
 int change_plan(Session *session, const Config *next, WallTime now, Arena *arena, Change *ret) MUST_CHECK;
-/* Compares two configurations at startup, when only the roster and the policies are checked. */
+/* Compares two configurations at startup, when only the tables and the policies are checked. */
 int change_at_start(const Config *in_force, const Config *next, Store *store, WallTime now, Arena *arena, Change *ret) MUST_CHECK;
 /* Compares `next` with the copy of the last accepted configuration that is kept beside next->sqlite_path. Does not
  * open the database, and so counts no cases. Returns -EACCES if this user may not read the copy, or -ENOENT if there

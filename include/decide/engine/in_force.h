@@ -1,4 +1,4 @@
-/* in_force.h - a copy of the accepted roster and policies in files beside the store. */
+/* in_force.h - a copy of the accepted roster, other tables and policies in files beside the store. */
 #pragma once
 
 #include "txn/session.h"
@@ -6,6 +6,7 @@
 typedef struct InForce {
         Text lists[LIST_MAX];
         Text policies, known_people;
+        const TableCopy *copies;
 } InForce;
 Text in_force_place(const Store *store, const Config *config); /* beside which file; empty: nowhere */
 int in_force_read(Text store, Arena *arena, InForce *ret) MUST_CHECK;         /* -ENOENT: there is nothing yet */

@@ -66,6 +66,7 @@ typedef struct Territory {
         Text pattern; /* "BR-S", or with one '*' at its very end: "DE-*" (also "DE-" itself), "*" (any but none); see also territory_parts.h */
         Text owner; /* a person, then a group */
         WallTime from, until;
+        const struct Value *values; /* of the lookup that reads this table, see rules/lookup.h; NULL: there is none */
 } Territory;
 
 /* Each list is sorted by its _order() below, and of rows with the same key no two are in force at the same time; the

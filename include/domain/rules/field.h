@@ -64,6 +64,9 @@ typedef struct FieldTable {
         const struct Roster *roster; /* territories are read in its spelling; NULL: as they are written */
         const NamedModel *models;
         size_t model_count;
+        const struct FieldLookup *lookups; /* see lookup.h */
+        size_t lookup_count;
+        uint64_t lookup_fields; /* bit n: a lookup fills field n */
 } FieldTable;
 
 /* A name that the program itself understands; any other is known to rules and routes only. */
@@ -204,7 +207,9 @@ typedef struct Source {
         Text topic;
         const FieldPlace *places;
         size_t place_count;
-        const FieldPlace *place_of[FIELDS_MAX]; /* NULL: this source does not have it */
+        const FieldPlace *const *lookup_places; /* of the fields that only lookups give it; they have no paths */
+        size_t lookup_place_count;
+        const FieldPlace *place_of[FIELDS_MAX]; /* of both kinds; NULL: this source does not have it */
         TimestampFormat timestamp_format;
         Text timestamp_pattern;
         const Zone *zone; /* of times without one; UTC unless said */
@@ -230,10 +235,21 @@ typedef struct Source {
         const struct SourcePoll *poll;       /* NULL: none */
 } Source;
 
+/* For all fields that the source's responses can have: first those that it maps, then those of the lookups. */
+static inline size_t source_field_count(const Source *source)
+{
+        return source->place_count + source->lookup_place_count;
+}
+
+static inline const FieldPlace *source_field_at(const Source *source, size_t i)
+{
+        return i < source->place_count ? &source->places[i] : source->lookup_places[i - source->place_count];
+}
+
 /* The reserved source of complaints that staff enter; also their rule, if no other decides. */
 #define MANUAL_SOURCE "staff-entry"
 #define MANUAL_TOPIC "(manual)" /* not a valid name in Kafka */
-extern const Source SOURCE_MANUAL;
+extern const Source SOURCE_MANUAL; /* Config.manual_source also has the fields of the lookups. */
 
 static inline bool source_is_manual(Text name)
 {

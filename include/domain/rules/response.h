@@ -21,6 +21,7 @@ typedef enum ValueWhy {
         WHY_NULL,       /* null, or a text of nothing but white space */
         WHY_OFF_SCALE,  /* surveys use such codes for "no answer" */
         WHY_NOBODY,     /* a placeholder, such as "N/A" */
+        WHY_NOT_FOUND,  /* only lookups give the field, and none has a value for this response */
         /* It is present, but unreadable. */
         WHY_NOT_A_NUMBER,
         WHY_INFINITE,
@@ -130,6 +131,7 @@ typedef struct Response {
         uint64_t read;        /* bit n: values[n] has been read; the others hold nothing */
         bool has_doubt;       /* one of those is unreadable */
         uint64_t ambiguous_fields; /* bit n: of those, value_is_ambiguous(&values[n]) */
+        uint64_t looked_up;        /* bit n: of those, the record lacks values[n], which a lookup may fill */
         Value values[FIELDS_MAX];
 } Response;
 
@@ -162,6 +164,15 @@ const Value *response_value(Response *r, FieldId field);
 
 /* Whether the record itself gives the field a value. */
 bool response_has(Response *r, FieldId field);
+
+/* Whether the field has a value that the record lacks: a lookup's, or the default of a field that lookups fill. */
+bool response_is_looked_up(Response *r, FieldId field);
+/* response_text() without lookups. Only the record says who the customer is. */
+Text response_own_text(Response *r, FieldId field);
+/* For a response that is kept, stored or entered by staff: fills what its record lacked from today's tables. */
+void response_look_up(Response *r);
+/* Reads a table's cell as a value of the field. A text points into the cell. */
+Value field_value_of_cell(const FieldPlace *place, FieldType type, Text cell, Arena *arena);
 
 /* The text of a field, TEXT_NONE if it is unknown or no text. */
 Text response_text(Response *r, FieldId field);
@@ -199,12 +210,13 @@ void response_keep(Response *r, Arena *arena);
 
 /* What a later record of the same answer says takes the place of what it said; what that leaves out or empty stays.
  * Both are kept, and texts are copied. Bit n: field n has changed. When it was submitted is no change, and
- * the fields with a bit in `skipped` stay as they are. */
+ * the fields with a bit in `skipped` stay as they are. Looked-up values are no change either; they follow their keys. */
 uint64_t response_merge(Response *r, Response *later, uint64_t skipped);
 
 #define ENTERED_BY_KEY "entered-by" /* stored among the fields; no field can have this name */
 /* Likewise. A list is always stored as an array, so this names the fields whose only item must not be split. */
 #define UNSPLIT_KEY "unsplit-lists"
+#define LOOKED_UP_KEY "looked-up" /* Likewise: the fields for which response_is_looked_up() holds. */
 
 void response_write_fields(Response *r, JsonWriter *w); /* the mapped fields as one JSON object; unknown ones are left out */
 

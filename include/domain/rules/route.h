@@ -31,6 +31,16 @@ typedef struct RouteTable {
 
 bool routes_have_owner(const RouteTable *table, RouteOwnerKind kind);
 
+/* Bit n: a route takes its owner from field n. */
+static inline uint64_t routes_owner_fields(const RouteTable *table)
+{
+        uint64_t fields = 0;
+        for (size_t i = 0; i < table->count; i++)
+                if (table->routes[i].owner_kind == ROUTE_OWNER_FIELD)
+                        fields |= UINT64_C(1) << table->routes[i].owner_field;
+        return fields;
+}
+
 enum {
         INFORM_MAX = 64
 };

@@ -307,6 +307,21 @@ typedef struct RowFaults {
         size_t count, more; /* more: beyond the array */
 } RowFaults;
 
+/* What is kept of a table that others maintain, such as a lookup's or a rota: see config/table_copy.h. */
+typedef struct TableCopy {
+        const struct TableCopy *next;
+        Text name, content;
+} TableCopy;
+
+/* Somebody whom a lookup's table names in a field that routes take the owner from. */
+typedef struct TableOwner {
+        const struct TableOwner *next;
+        Text file;
+        Text name;     /* their ID; as written if they are unknown */
+        unsigned line; /* of the first row */
+        size_t rows;
+} TableOwner;
+
 /* A configuration as instances hand it to each other: see daemon/settings/config/edition.c. */
 typedef struct Edition {
         Text mark;  /* the same wherever the files say the same; absent: the store is not shared */
@@ -364,6 +379,8 @@ typedef struct Config {
         FieldTable fields;
         const Source *sources;
         size_t source_count;
+        Source manual_source; /* of the complaints that staff enter */
+        const TableOwner *table_owners;
         Span quarantine; /* 0: none */
         bool has_pager;   /* among the channels */
         bool links_cases; /* of one customer, of one account */
@@ -393,6 +410,7 @@ typedef struct Config {
         Span absences_every;
         Budget budget;
         Text lists[LIST_MAX]; /* what it was read from; absent: there is none */
+        const TableCopy *table_copies;
         Text known_people;    /* what the next load needs to recognise these people: see known_people.h */
         RowFaults faults;
         Text rescued; /* why people or policies are not what the files say; absent: they are */
@@ -417,8 +435,9 @@ int config_load(const char *path, WallTime now, Report *report, Config **ret) MU
 int config_load_to_run(const char *path, WallTime now, bool is_start, Report *report, Config **ret) MUST_CHECK;
 /* For a reload: links keep leading to the listener that the process has. known_people: of the configuration in force. */
 int config_reload(const Config *running, Text known_people, WallTime now, Report *report, Config **ret) MUST_CHECK;
-/* For a start, with these lists of people in place of the files; absent ones are none. */
-int config_load_with(const char *path, WallTime now, const Text lists[LIST_MAX], Report *report, Config **ret) MUST_CHECK;
+/* For a start, with these lists of people in place of the files; absent ones are none. Copies replace their tables too. */
+int config_load_with(const char *path, WallTime now, const Text lists[LIST_MAX], const TableCopy *copies, Report *report,
+                     Config **ret) MUST_CHECK;
 /* For a trial of sources, rules and routes, also by somebody who may not read the secrets: no message goes out by it. */
 int config_load_trial(const char *path, WallTime now, Report *report, Config **ret) MUST_CHECK;
 /* Only to check the files: reads no secret, no key file and nothing beside the database. See Config.unchecked. */
@@ -459,6 +478,8 @@ int config_policy_read(Arena *arena, Text text, Policy *ret) MUST_CHECK;
 /* The people of earlier lists, as far as those can be read: they may name what is not there any more.
  * lists: one for each ListId. In arena. */
 Roster config_roster_read(const Config *config, const Text *lists, Text known_people, WallTime now, Arena *arena);
+/* The configuration's lookups with the rows of earlier copies, where there is one that can be read. In arena. */
+const struct FieldLookup *config_lookups_read(const Config *config, const TableCopy *copies, Arena *arena);
 /* Accepts an unknown catch-all, who may be named by a former ID that only the database knows. Good only for opening that. */
 int config_load_provisional(const char *path, WallTime now, Config **ret) MUST_CHECK;
 void config_operators_resolve(Config *config); /* again, after its roster was replaced */

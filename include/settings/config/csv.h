@@ -15,10 +15,11 @@ typedef struct CsvColumn {
         const char *aliases;  /* other headings, best first, separated by '|' */
         bool takes_all_headings; /* the cells under all its headings are joined with " | ". Must be the last column. */
         bool takes_bounds;    /* two headings with ascending codes of equal length are joined as a range */
+        bool is_named_by_user; /* The name is a heading from the configuration, so `columns` does not map it. */
 } CsvColumn;
 
 typedef struct CsvLayout {
-        const char *name; /* of the table in the `columns` option */
+        const char *name; /* of the table in the `columns` option; NULL if users have named all columns */
         const CsvColumn *columns;
         size_t column_count;
         uint32_t date_columns; /* bit n: column n holds dates */

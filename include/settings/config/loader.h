@@ -54,6 +54,7 @@ typedef struct Purpose {
         Edition edition;   /* ... those of this */
         const Config *running; /* that it replaces in this process; NULL: none */
         Text known_people;     /* of the previous load; absent: the copy beside the database is read */
+        const TableCopy *copies; /* read in place of their tables */
         bool needs_room;       /* it is refused if it leaves too little memory to run the service */
         bool is_start;         /* an absence file that is too large is skipped */
         Text unaffordable;     /* the absence files that did not fit in earlier attempts, one per line */
@@ -90,6 +91,7 @@ struct Loader {
         const RosterRow *person_rows;
         const RosterRow *territory_rows;
         ListTable *tables;
+        struct FieldLookup *lookups; /* those of config->fields */
         struct KnownPeople *known;
         SeenFile *seen, *seen_for_tree; /* the last one first */
         uint64_t mark;
@@ -112,6 +114,8 @@ int loader_read(Loader *l, Arena *arena, Text name, size_t bytes_max, Text *ret)
 int loader_read_bytes(Loader *l, Arena *arena, Text name, size_t bytes_max, Text *ret) MUST_CHECK; /* not decoded */
 int loader_list(Loader *l, Text name, FolderList *ret) MUST_CHECK;
 void loader_note(Loader *l, Text name, Text content); /* as if it had been read */
+void loader_remember_file(Loader *l, Text name, Text content); /* so that a reload can say that it has changed */
+int edition_file(Text files, Text name, Arena *arena, Text *ret) MUST_CHECK; /* -ENOENT */
 void edition_begin(Loader *l);                        /* when the tree is there, and not checked yet */
 void edition_end(Loader *l);
 
@@ -209,6 +213,9 @@ void row_report(const RosterRow *row, bool is_warning, const char *format, ...) 
 void loader_fault(Loader *l, Text file, unsigned line, Text subject, const char *format, ...) PRINTF_LIKE(5, 6);
 void row_fault(const RosterRow *row, const char *format, ...) PRINTF_LIKE(2, 3);
 void setting_fault(Loader *l, const Setting *setting, Text name, const char *format, ...) PRINTF_LIKE(4, 5);
+
+/* Returns `"bem" is not in people.csv or groups.csv; did you mean "ben"?`, or who shares that name. */
+const char *loader_unknown_party_text(const Loader *l, Text written);
 
 bool roster_knows_person(const Loader *l, Text id); /* in force at any time */
 

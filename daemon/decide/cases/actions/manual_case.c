@@ -134,6 +134,13 @@ static void response_set_text_if_given(Response *r, FieldId field, Text text)
                 r->values[field] = (Value){ .type = VALUE_TEXT, .text = arena_text(r->arena, text) };
 }
 
+/* Sets the last of the fields that staff give. Any of them may be a lookup's key. */
+static void response_set_customer(Response *r, Text customer)
+{
+        response_set_text_if_given(r, FIELD_CUSTOMER, customer);
+        response_look_up(r);
+}
+
 /* ---- the request ------------------------------------------------------------------------------------------------- */
 
 /* Derives a customer ID from the email address or the unformatted phone number. Without either, or if is_unique,
@@ -153,7 +160,7 @@ static Response *response_build(const Txn *tx, const CaseRequest *request, Text 
         Arena *arena = request->memory;
         Response *r = arena_new_of(arena, Response);
         *r = (Response){
-                .source = &SOURCE_MANUAL,
+                .source = &tx->config->manual_source,
                 .place = { .topic = TEXT(MANUAL_TOPIC), .offset = serial, .record_time = tx->now },
                 .id = arena_text(arena, values[COMPLAINT_KEY]),
                 .submitted = tx->now,
@@ -163,7 +170,7 @@ static Response *response_build(const Txn *tx, const CaseRequest *request, Text 
         for (ComplaintField f = 0; f < COMPLAINT_FIELD_MAX; f++)
                 if (FIELDS[f].field != FIELDS_MAX)
                         response_set_text_if_given(r, FIELDS[f].field, values[f]);
-        response_set_text_if_given(r, FIELD_CUSTOMER, customer);
+        response_set_customer(r, customer);
         return r;
 }
 
@@ -196,12 +203,12 @@ static int customer_identify(Txn *tx, const StaffComplaint *complaint, CaseReque
         int r = complaint_match_case_by_contact(tx, complaint, c);
         if (r > 0 && (c->state != CASE_CLOSED || !c->customer.data))
                 request->matched = c;
-        response_set_text_if_given(request->response, FIELD_CUSTOMER,
-                                   r > 0 && c->customer.data ? c->customer : customer_derive(tx, complaint, false));
+        response_set_customer(request->response,
+                              r > 0 && c->customer.data ? c->customer : customer_derive(tx, complaint, false));
         /* A rule may test the ID, so that is set first. */
         rule_choose(tx, complaint->values[COMPLAINT_SEVERITY], request);
         if (r == 0 && (r = request_find_case_to_join(tx, request, c)) > 0)
-                response_set_text_if_given(request->response, FIELD_CUSTOMER, customer_derive(tx, complaint, true));
+                response_set_customer(request->response, customer_derive(tx, complaint, true));
         return r;
 }
 

@@ -43,7 +43,7 @@ static FieldType stored_type(const JsonValue *value)
 /* Of a field that the configuration has no more, only what was stored is known. */
 bool field_is_erased(const Config *config, Text source, Text name, const JsonValue *value, Erasure erasure)
 {
-        const Source *found = config_source(config, source);
+        const Source *found = config_response_source(config, source);
         FieldId field = FIELD_KNOWN_MAX;
         const bool is_known = field_find(&config->fields, name, &field);
         const FieldPlace *place = is_known && found ? found->place_of[field] : NULL;
@@ -55,7 +55,7 @@ bool field_is_erased(const Config *config, Text source, Text name, const JsonVal
 /* Returns what remains of a territory once the customer is erased; absent: nothing. */
 static Text territory_left(const Txn *tx, Text source_name, Text territory, WallTime given_at)
 {
-        const Source *source = config_source(tx->config, source_name);
+        const Source *source = config_response_source(tx->config, source_name);
         const FieldPlace *place = source ? source->place_of[FIELD_TERRITORY] : NULL;
         if (place && place->erased_with == ERASURE_PERSON)
                 return TEXT_NONE;
@@ -146,7 +146,7 @@ static int responses_erase(const Txn *tx, Erasing *e)
 /* A source may erase contact details together with comments. Returns whether the event has changed. */
 static bool correction_erase(const Txn *tx, Erasing *e, Text source_name, CaseEvent *event)
 {
-        const Source *source = config_source(tx->config, source_name);
+        const Source *source = config_response_source(tx->config, source_name);
         Correction *c = &event->correction;
         bool is_changed = false;
         for (ContactDetail d = 0; source && d < DETAIL_MAX; d++) {

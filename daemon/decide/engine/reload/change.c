@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "change_details.h"
+#include "change_lookups.h"
 #include "config/known_people.h"
 #include "config/team_channel.h"
 #include "engine/in_force.h"
@@ -44,6 +45,8 @@ static RosterRows rows_of(const Config *config, ChangeKind kind)
                 return (RosterRows){ config->rules.rules, config->rules.count, sizeof(Rule) };
         case CHANGE_OWNERS:
         case CHANGE_ADDRESSES:
+        case CHANGE_ROWS:
+        case CHANGE_ROW_OWNERS:
         case CHANGE_KIND_MAX:
         default:
                 must(false);
@@ -188,7 +191,7 @@ static bool is_many(size_t gone, size_t before)
 /* What an administrator names himself may get another name; people and territories have theirs from elsewhere. */
 static bool is_much(const Change *change)
 {
-        for (ChangeKind kind = 0; kind < CHANGE_KIND_MAX; kind++) {
+        for (ChangeKind kind = 0; kind < CHANGE_ROWS; kind++) {
                 const ChangeCount *c = &change->counts[kind];
                 size_t replaced = kind == CHANGE_PEOPLE || kind == CHANGE_TERRITORIES ? 0 : MIN_OF(c->fresh, c->gone);
                 if (is_many(c->gone - replaced, c->before))
@@ -234,12 +237,12 @@ static int change_find(const Config *before, const Config *next, Store *store, c
         int r = store ? cases_change(store, before, next, now, arena, &change) : 0;
         if (r < 0)
                 return r;
-        change.is_large = is_much(&change);
+        change.is_large = change_lookups_count(before, next, now, arena, &change) || is_much(&change);
         *ret = change;
         return 0;
 }
 
-/* The same files but for the lists of people, which are the ones that others write. In the arena. */
+/* The same files but for the lists of people and the lookups' tables, which others write. In the arena. */
 static Config config_before(const Config *next, const InForce *files, WallTime now, Arena *arena)
 {
         Config before = *next;
@@ -249,6 +252,7 @@ static Config config_before(const Config *next, const InForce *files, WallTime n
                 is_same &= text_equal(files->lists[i], next->lists[i]);
         if (!is_same && (files->lists[LIST_PEOPLE].data || files->known_people.data))
                 before.roster = config_roster_read(next, files->lists, before.known_people = record, now, arena);
+        before.fields.lookups = config_lookups_read(next, files->copies, arena);
         return before;
 }
 
@@ -267,6 +271,7 @@ int change_at_start(const Config *in_force, const Config *next, Store *store, Wa
 {
         Config before = *next;
         before.roster = in_force->roster;
+        before.fields = in_force->fields;
         return change_find(&before, next, store, NULL, now, arena, ret);
 }
 
@@ -339,8 +344,10 @@ static void config_rescue(Config *config, const Config *before, const Change *ch
                 buffer_putf(&words, TEXT_F "\n", TEXT_ARG(config->rescued));
         buffer_put(&words, text_trim(why));
         config->rescued = buffer_text(&words);
-        if (change->is_large)
+        if (change->is_large) {
                 roster_rescue(config, before, now);
+                config->fields.lookups = before->fields.lookups;
+        }
         if (change->policies.data)
                 policies_restore(config, store);
 }
@@ -382,6 +389,8 @@ static const struct {
         [CHANGE_RULES] = { "rules", "removed" },
         [CHANGE_OWNERS] = { "owners", "lose territories to others" },
         [CHANGE_ADDRESSES] = { "addresses", "belonged to somebody else" },
+        [CHANGE_ROWS] = { "lookup_rows", "removed" },
+        [CHANGE_ROW_OWNERS] = { "lookup_owners", "rows name another owner" },
 };
 
 enum {

@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "config/table_copy.h"
 #include "engine/change.h"
 #include "engine/renumbering.h"
 #include "files/file.h"
@@ -33,6 +34,21 @@ static Text list_file(Arena *arena, Text store, ListId list)
 
 /* ---- reading ---------------------------------------------------------------------------------------------------- */
 
+static int copies_read(Text store, Arena *arena, const TableCopy **ret)
+{
+        FolderList files = { 0 };
+        int r = folder_list(arena, file_in(arena, store, "").data, &files);
+        for (size_t i = 0; i < files.count && r >= 0; i++) {
+                if (!text_starts(files.names[i], TEXT(TABLE_COPY_PREFIX)))
+                        continue;
+                TableCopy *copy = arena_new_of(arena, TableCopy);
+                *copy = (TableCopy){ *ret, files.names[i] };
+                *ret = copy;
+                r = in_force_load(store, copy->name.data, arena, &copy->content);
+        }
+        return r;
+}
+
 int in_force_read(Text store, Arena *arena, InForce *ret)
 {
         InForce f = { .known_people = in_force_get(store, KNOWN_PEOPLE_FILE, arena) };
@@ -41,6 +57,8 @@ int in_force_read(Text store, Arena *arena, InForce *ret)
                 r = file_read(arena, list_file(arena, store, i).data, BYTES_MAX, &f.lists[i]);
                 r = r == -ENOENT ? 0 : r;
         }
+        if (r >= 0)
+                r = copies_read(store, arena, &f.copies);
         if (r >= 0)
                 *ret = f;
         return r;
@@ -53,7 +71,7 @@ int config_load_in_force(const char *path, WallTime now, Text why, Config **ret)
         Text store = config_store_path(path, now, report->arena);
         int r = store.data ? in_force_read(store, report->arena, &files) : -ENOENT;
         if (r >= 0)
-                r = config_load_with(path, now, files.lists, report, ret);
+                r = config_load_with(path, now, files.lists, files.copies, report, ret);
         if (r >= 0)
                 (*ret)->rescued = arena_text((*ret)->arena, text_trim(why));
         return r;
@@ -175,6 +193,19 @@ int in_force_recall_people(Store *store, const Config *config)
         return in_force_put(place, KNOWN_PEOPLE_FILE, stored) >= 0;
 }
 
+/* Also removes the copies that are no longer used, because they may name customers. */
+static int copies_write(Arena *arena, Text store, const TableCopy *copies)
+{
+        FolderList files = { 0 };
+        int r = folder_list(arena, file_in(arena, store, "").data, &files);
+        for (size_t i = 0; i < files.count && r >= 0; i++)
+                if (text_starts(files.names[i], TEXT(TABLE_COPY_PREFIX)) && !table_copy_find(copies, files.names[i]).data)
+                        r = file_replace(arena, file_in(arena, store, files.names[i].data), TEXT_NONE);
+        for (const TableCopy *copy = copies; copy && r >= 0; copy = copy->next)
+                r = file_replace(arena, file_in(arena, store, copy->name.data), copy->content);
+        return r;
+}
+
 int in_force_write(Store *store, const Config *config)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
@@ -192,6 +223,8 @@ int in_force_write(Store *store, const Config *config)
                 r = folder_make(arena, path);
         for (ListId i = 0; i < LIST_MAX && r >= 0; i++)
                 r = file_replace(arena, list_file(arena, path, i), config->lists[i]);
+        if (r >= 0)
+                r = copies_write(arena, path, config->table_copies);
         if (r >= 0)
                 r = file_replace(arena, file_in(arena, path, KNOWN_PEOPLE_FILE), config->known_people);
         return r < 0 ? r : file_replace(arena, file_in(arena, path, "policies.conf"), buffer_text(&policies));

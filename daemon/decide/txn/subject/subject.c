@@ -28,11 +28,25 @@ static Party successor_by_territory(Txn *tx, const Case *c)
         return row ? roster_party(&tx->config->roster, row->owner, tx->now) : (Party){ 0 };
 }
 
+/* Returns a copy with the values of today's lookups, where a successor may have replaced the leaver. */
+static Response *response_as_of_today(Txn *tx, Response *stored)
+{
+        if (stored->fields->lookup_count == 0)
+                return stored;
+        Response *copy = arena_new_of(tx->arena, Response);
+        memcpy(copy, stored, offsetof(Response, values) + stored->fields->count * sizeof(Value));
+        copy->arena = tx->arena;
+        copy->place.record_time = tx->now;
+        response_look_up(copy);
+        return copy;
+}
+
 Party owner_successor(Txn *tx, const Subject *s)
 {
         Routed routed = { 0 };
         if (s->response)
-                route_resolve(&tx->config->routes, &tx->config->roster, s->response, s->c.severity, tx->now, tx->arena, &routed);
+                route_resolve(&tx->config->routes, &tx->config->roster, response_as_of_today(tx, s->response), s->c.severity,
+                              tx->now, tx->arena, &routed);
         else
                 routed.owner = successor_by_territory(tx, &s->c);
         return roster_can_tell(&tx->config->roster, routed.owner, tx->now) ? routed.owner : txn_catch_all(tx);

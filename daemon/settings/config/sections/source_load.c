@@ -1,6 +1,7 @@
 /* Sources: which topic, and where in its messages the fields are. */
 #include "config/format_load.h"
 #include "config/loader.h"
+#include "config/lookup_load.h"
 #include "config/source_poll.h"
 #include "config/source_webhook.h"
 #include "rules/timestamp.h"
@@ -11,6 +12,11 @@ enum {
 };
 
 /* ---- fields ----------------------------------------------------------------------------------------------------- */
+
+static bool is_of_lookup(const Setting *field)
+{
+        return text_starts(text_from(field->option->path), TEXT("lookups."));
+}
 
 /* One field's row in the table of all, made if it is new. */
 static bool field_number(Loader *l, const Setting *s, FieldType type, bool has_type, FieldId *ret)
@@ -31,7 +37,8 @@ static bool field_number(Loader *l, const Setting *s, FieldType type, bool has_t
         if (known == type || (*ret < FIELD_KNOWN_MAX && !has_type))
                 return true;
         setting_error(l, s, "field %s has type %s%s, not %s", quoted(l, s->name), field_type_text(known),
-                      *ret < FIELD_KNOWN_MAX ? "" : " in another source", field_type_text(type));
+                      *ret < FIELD_KNOWN_MAX ? "" : is_of_lookup(s) ? " in a source or another lookup" : " in another source",
+                      field_type_text(type));
         return false;
 }
 
@@ -505,6 +512,7 @@ void load_sources(Loader *l)
         for (const Setting *group = NULL; (group = loader_next(l, SECTION_SOURCE, group)); l->config->source_count++)
                 source_read(l, group, &sources[l->config->source_count]);
         links_read(l);
+        load_lookups(l, sources);
         /* A source's conditions read the fields of all. */
         for (Setting *group = list->first; group; group = group->next) {
                 const Expr *complete = condition_read(l, group, "complete"),

@@ -11,6 +11,7 @@
 #include "files/csv_scan.h"
 #include "files/file.h"
 #include "config/known_people.h"
+#include "config/lookup_load.h"
 #include "config/roster_load.h"
 #include "roster/author.h"
 #include "roster/employment_status.h"
@@ -424,12 +425,12 @@ static void groups_unify(const Loader *l, CsvTable *table)
         }
 }
 
-static void table_keep(Loader *l, ListId list, const RosterRow *rows, size_t count)
+static void table_keep(Loader *l, ListId list, const CsvLayout *layout, const RosterRow *rows, size_t count)
 {
-        Text *columns = arena_array(l->arena, Text, LISTS[list].column_count);
-        for (size_t i = 0; i < LISTS[list].column_count; i++)
-                columns[i] = text_from(LISTS[list].columns[i].name);
-        l->tables[list] = (ListTable){ columns, LISTS[list].column_count, arena_array(l->arena, const Text *, count + 1), count };
+        Text *columns = arena_array(l->arena, Text, layout->column_count);
+        for (size_t i = 0; i < layout->column_count; i++)
+                columns[i] = text_from(layout->columns[i].name);
+        l->tables[list] = (ListTable){ columns, layout->column_count, arena_array(l->arena, const Text *, count + 1), count };
         for (size_t i = 0; i < count; i++)
                 l->tables[list].rows[i] = rows[i].cells;
 }
@@ -446,7 +447,8 @@ static RosterRow *rows_read(Loader *l, ListId list, size_t *ret_count)
         if (l->lists && content.data && l->tree)
                 loader_note(l, setting_text(l->tree->main, list_name(list)), content);
         l->config->lists[list] = content;
-        const CsvLayout layout = roster_layout(list);
+        const CsvLayout layout = list == LIST_TERRITORIES ? lookup_extend_territory_layout(l, roster_layout(list))
+                                                          : roster_layout(list);
         if (content.data && csv_read(l->arena, name, content, &layout, l->config->tree->main, l->report, &table) < 0)
                 l->people_are_incomplete = true;
         if (list == LIST_GROUPS)
@@ -459,7 +461,7 @@ static RosterRow *rows_read(Loader *l, ListId list, size_t *ret_count)
                 rows = known_rows_recall(l, name, ret_count);
         if (LISTS[list].from > 0)
                 *ret_count = rows_separate(rows, *ret_count);
-        table_keep(l, list, rows, *ret_count);
+        table_keep(l, list, &layout, rows, *ret_count);
         return rows;
 }
 
@@ -509,6 +511,14 @@ static const char *nearest_party(const Loader *l, Text name)
         return suggestion_text(&nearest, l->scratch);
 }
 
+const char *loader_unknown_party_text(const Loader *l, Text written)
+{
+        const Text ambiguity = roster_ambiguity_text(&l->config->roster, written, l->scratch);
+        if (ambiguity.data)
+                return arena_textf(l->scratch, "%s: %s; use the ID", quoted(l, written), ambiguity.data).data;
+        return arena_textf(l->scratch, "%s is not in people.csv or groups.csv%s", quoted(l, written), nearest_party(l, written)).data;
+}
+
 /* "Voss, Lea" of an LDAP distinguished name such as CN=Voss\, Lea,OU=Sales,DC=example. Other text is returned as it is. */
 static Text common_name(Text written, Arena *arena)
 {
@@ -537,13 +547,7 @@ static Text party_resolve(const RosterRow *row, size_t column, Text written)
                 return id.data ? id : written;
         if (row->list == LIST_TERRITORIES && roster_resolve_with_leavers(&l->config->roster, written).data) /* see config/vacancies.h */
                 return written;
-        const char *effect = row->list == LIST_TERRITORIES ? TO_CATCH_ALL : "";
-        const Text ambiguity = roster_ambiguity_text(&l->config->roster, written, l->scratch);
-        if (ambiguity.data)
-                row_fault(row, "%s %s: %s; use the ID%s", name, quoted(l, written), ambiguity.data, effect);
-        else
-                row_fault(row, "%s %s is not in people.csv or groups.csv%s%s", name, quoted(l, written),
-                          nearest_party(l, written), effect);
+        row_fault(row, "%s %s%s", name, loader_unknown_party_text(l, written), row->list == LIST_TERRITORIES ? TO_CATCH_ALL : "");
         return written;
 }
 
@@ -917,6 +921,7 @@ static Territory territory_read(const RosterRow *row)
                 row_fault(row, "owner is empty" TO_CATCH_ALL);
                 t.owner = TEXT("(nobody)");
         }
+        t.values = lookup_territory_values(row);
         return t;
 }
 
