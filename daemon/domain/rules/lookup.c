@@ -38,7 +38,7 @@ uint64_t lookups_checksum(const FieldTable *fields, uint64_t reads)
 /* Rows are told apart by this hash alone, as accounts are. */
 uint64_t lookup_key_add(uint64_t key, Text part, Arena *scratch)
 {
-        const uint64_t hash = key != 0 && part.len > 0 ? (uint64_t)account_key(part, scratch) : 0;
+        const uint64_t hash = key != 0 && part.len > 0 ? (uint64_t)account_name_hash(part, scratch) : 0;
         return hash != 0 ? key * UINT64_C(0x9e3779b97f4a7c15) + hash : 0;
 }
 

@@ -136,12 +136,19 @@ static bool is_ascii_kept_by_name_key(char c)
 
 static NameSlot *slot_find_by_name(const NameIndex *index, Text name)
 {
-        /* Every response's territory is looked up, and most are short codes in printable ASCII. */
-        char lower[32];
-        size_t len = 0;
-        for (; len < MIN_OF(name.len, sizeof(lower)) && is_ascii_kept_by_name_key(name.data[len]); len++)
-                lower[len] = char_lower(name.data[len]);
-        if (len > 0 && len == name.len)
+        if (index->count == 0)
+                return index->slots;
+
+        /* Every response's territory and owner are looked up, and most are short and in printable ASCII. */
+        char lower[64];
+        size_t at = 0, len = 0;
+        for (; at < MIN_OF(name.len, sizeof(lower)); at++) {
+                if (is_ascii_kept_by_name_key(name.data[at]))
+                        lower[len++] = char_lower(name.data[at]);
+                else if (name.data[at] != ' ')
+                        break;
+        }
+        if (len > 0 && at == name.len)
                 return slot_find_by_key_or_empty(index, (Text){ lower, len });
         CLEANUP(arena_freep) Arena *scratch = arena_new(SCRATCH_BYTES);
         return slot_find_by_key_or_empty(index, name_key(scratch, name));

@@ -24,10 +24,27 @@ Text account_name_tidy(Text name, Arena *arena)
         return b.len > 0 ? buffer_text(&b) : TEXT_NONE;
 }
 
+static Text name_normalize(Text name, Arena *scratch)
+{
+        /* A name that needs no normalisation has no other white space than single spaces. */
+        const Text normal = typography_normalize(scratch, name);
+        return normal.data == name.data ? text_trim(name) : account_name_tidy(normal, scratch);
+}
+
+static int64_t normal_name_hash(Text name, Arena *scratch)
+{
+        return name.len > 0 ? (int64_t)(text_hash(text_fold(scratch, name)) >> 11) : 0;
+}
+
+int64_t account_name_hash(Text name, Arena *scratch)
+{
+        return normal_name_hash(name_normalize(name, scratch), scratch);
+}
+
 int64_t account_key(Text name, Arena *scratch)
 {
-        name = account_name_tidy(typography_normalize(scratch, name), scratch);
-        return !name.data || placeholder_is_identity(name) ? 0 : (int64_t)(text_hash(text_fold(scratch, name)) >> 11);
+        name = name_normalize(name, scratch);
+        return name.len == 0 || placeholder_is_identity(name) ? 0 : normal_name_hash(name, scratch);
 }
 
 Text account_name_in(Text fields, Arena *arena)

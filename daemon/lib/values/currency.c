@@ -57,11 +57,8 @@ static const char *const CURRENCIES[] = {
 #define CURRENCY_UNLISTED (UINT64_C(1) << 63)
 _Static_assert(COUNT_OF(CURRENCIES) < 63, "each currency needs a bit of its own");
 
-CurrencySet currencies_named(Text word)
+static CurrencySet currencies_search(Text word)
 {
-        if (word.len == 0)
-                return 0;
-
         CurrencySet set = 0;
         for (size_t i = 0; i < COUNT_OF(CURRENCIES); i++)
                 if (spelling_is_one_of(word, CURRENCIES[i]))
@@ -71,6 +68,27 @@ CurrencySet currencies_named(Text word)
 
         const bool is_sign = uc_is_property_currency_symbol(text_next(&word).code);
         return is_sign && word.len == 0 ? CURRENCY_UNLISTED : 0;
+}
+
+/* The search costs far more than the rest of reading an amount, and a table's column repeats one currency. */
+CurrencySet currencies_named(Text word)
+{
+        static _Thread_local struct {
+                char word[8];
+                size_t len;
+                CurrencySet set;
+        } last;
+        if (word.len == 0)
+                return 0;
+        if (word.len > sizeof(last.word))
+                return currencies_search(word);
+
+        if (!text_equal(word, (Text){ last.word, last.len })) {
+                memcpy(last.word, word.data, word.len);
+                last.len = word.len;
+                last.set = currencies_search(word);
+        }
+        return last.set;
 }
 
 CurrencySet currencies_of_unit(Text unit)

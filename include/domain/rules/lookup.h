@@ -57,7 +57,7 @@ size_t lookup_field_index(const FieldLookup *lookup, FieldId field);
 uint64_t lookups_checksum(const FieldTable *fields, uint64_t reads);
 
 /* Adds one part to a key, which begins as LOOKUP_KEY_START. Parts match as account names do. Returns 0, which is no key, if
- * the part is empty or a placeholder. */
+ * the part is empty. A table has no rows for placeholders. */
 enum {
         LOOKUP_KEY_START = 1
 };

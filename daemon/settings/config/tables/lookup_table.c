@@ -4,10 +4,19 @@
  * the used columns. Each row has the same line and the same faults in the copy as in the file. */
 #include "config/lookup_load.h"
 #include "config/roster_load.h"
+#include "values/placeholder.h"
 
 enum {
-        FAULTS_SHOWN = 10 /* of one file */
+        FAULTS_SHOWN = 10, /* of one file */
+        SHARED_TEXTS = 1024,
 };
+
+/* Reads cells into the configuration's arena. */
+typedef struct CellReader {
+        Loader *l;
+        const FieldLookup *lookup;
+        Text *shared; /* recent texts by hash, so that the rows of one manager or region share theirs; may be NULL */
+} CellReader;
 
 /* ---- cells ------------------------------------------------------------------------------------------------------- */
 
@@ -20,9 +29,20 @@ static const char *unreadable_remedy(ValueWhy why)
         return "correct it, or add it to the field's placeholders";
 }
 
-/* Sets *ret to the cell's value, which is unknown if the function returns a fault. */
-static const char *cell_read(Loader *l, const FieldPlace *place, Text heading, Text cell, Value *ret)
+static Text text_keep(const CellReader *reader, Text text)
 {
+        if (!reader->shared)
+                return arena_text(reader->l->arena, text);
+        Text *shared = &reader->shared[text_hash(text) % SHARED_TEXTS];
+        if (!text_equal(*shared, text))
+                *shared = arena_text(reader->l->arena, text);
+        return *shared;
+}
+
+/* Sets *ret to the cell's value, which is unknown if the function returns a fault. */
+static const char *cell_read(const CellReader *reader, const FieldPlace *place, Text heading, Text cell, Value *ret)
+{
+        Loader *l = reader->l;
         const FieldType type = l->config->fields.fields[place->field].type;
         *ret = (Value){ .type = VALUE_UNKNOWN };
 
@@ -33,7 +53,7 @@ static const char *cell_read(Loader *l, const FieldPlace *place, Text heading, T
                 return fault;
 
         const bool keeps_text = type == FIELD_TYPE_TEXT || type == FIELD_TYPE_LIST;
-        const Value value = keeps_text ? field_value_of_cell(place, type, arena_text(l->arena, cell), l->arena)
+        const Value value = keeps_text ? field_value_of_cell(place, type, text_keep(reader, cell), l->arena)
                                        : field_value_of_cell(place, type, cell, l->scratch);
         if (value_is_unreadable(&value) || value_is_ambiguous(&value))
                 return arena_textf(l->scratch, "%s is %s; %s", heading.data, value_why_text(value.why),
@@ -44,19 +64,19 @@ static const char *cell_read(Loader *l, const FieldPlace *place, Text heading, T
 }
 
 /* Sets *ret to the field's value in the row. Returns the fault of a cell that was ignored, or NULL. */
-static const char *field_read(Loader *l, const FieldLookup *lookup, const LookupField *field, const Text *cells,
-                              Value *ret)
+static const char *field_read(const CellReader *reader, const LookupField *field, const Text *cells, Value *ret)
 {
         const char *fault = NULL;
         *ret = (Value){ .type = VALUE_UNKNOWN };
         for (size_t i = 0; i < field->column_count; i++) {
                 const size_t column = field->columns[i];
                 Value part;
-                fault = cell_read(l, &field->place, lookup->headings[column], cells[column], &part) ?: fault;
+                fault = cell_read(reader, &field->place, reader->lookup->headings[column], cells[column], &part)
+                                ?: fault;
                 if (part.type == VALUE_UNKNOWN)
                         continue;
                 if (ret->type == VALUE_TEXT)
-                        part.text = arena_join(l->arena, ret->text, field->place.join, part.text);
+                        part.text = arena_join(reader->l->arena, ret->text, field->place.join, part.text);
                 *ret = part;
                 if (!field->place.join.data || part.type != VALUE_TEXT)
                         break;
@@ -78,6 +98,7 @@ static CsvColumn *columns_make(const FieldLookup *lookup, size_t skipped, bool a
 typedef struct TableReader {
         Loader *l;
         const FieldLookup *lookup;
+        CellReader cells;
         LookupTable table;
         Value *values; /* of the current row */
         size_t fault_count;
@@ -126,7 +147,7 @@ static uint64_t row_key(TableReader *reader, const CsvRow *row)
                         return 0;
                 }
                 const ArenaMark mark = arena_mark(scratch);
-                key = lookup_key_add(key, cell, scratch);
+                key = placeholder_is_identity(cell) ? 0 : lookup_key_add(key, cell, scratch);
                 arena_rewind(scratch, mark);
         }
         return key;
@@ -149,7 +170,7 @@ static void row_add(const CsvRow *row, void *userdata)
 
         for (size_t i = 0; i < lookup->field_count; i++) {
                 const LookupField *field = &lookup->fields[i];
-                const char *fault = field_read(reader->l, lookup, field, row->cells, &reader->values[i]);
+                const char *fault = field_read(&reader->cells, field, row->cells, &reader->values[i]);
                 if (fault)
                         fault_report(reader, row->line, lookup->headings[field->columns[0]], fault,
                                      "the cell is ignored");
@@ -184,11 +205,13 @@ Text lookup_rows_read(Loader *l, FieldLookup *lookup, Text bytes)
         TableReader reader = {
                 .l = l,
                 .lookup = lookup,
+                .cells = { l, lookup, arena_array(l->scratch, Text, SHARED_TEXTS) },
                 .table = lookup_table_new(rows_max(content), lookup->field_count, l->arena),
                 .values = arena_array(l->scratch, Value, lookup->field_count + 1),
                 .copy = buffer_in(l->scratch),
                 .copy_line = 1,
         };
+        (void)buffer_room(&reader.copy, content.len); /* Growing in steps would leave earlier copies in the arena. */
         copy_add(&reader, lookup->headings, 1);
         if (csv_visit(l->scratch, lookup->file, content, &layout, NULL, l->report, row_add, &reader) < 0)
                 return TEXT_NONE;
@@ -227,8 +250,8 @@ const Value *lookup_territory_values(const RosterRow *row)
                 return NULL;
         Value *values = arena_array(l->arena, Value, lookup->field_count + 1);
         for (size_t i = 0; i < lookup->field_count; i++) {
-                const char *fault =
-                        field_read(l, lookup, &lookup->fields[i], row->cells + TERRITORY_COLUMNS, &values[i]);
+                const char *fault = field_read(&(CellReader){ l, lookup }, &lookup->fields[i],
+                                               row->cells + TERRITORY_COLUMNS, &values[i]);
                 if (fault)
                         row_fault(row, "%s (the cell is ignored)", fault);
         }
