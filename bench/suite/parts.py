@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 
-from . import cluster, counts, latency, loads, offline, queries, scale, summaries, throughput
+from . import cluster, counts, latency, loads, lookups, offline, queries, scale, summaries, throughput
 from .context import Bench
 from .figures import Pair, Results
 
@@ -17,6 +17,7 @@ PARTS: dict[str, Callable[[Bench], Pair | Results]] = {
     "backlog": lambda b: throughput.measure_against(b, "backlog", throughput.measure_backlog),
     "history": lambda b: throughput.measure_against(b, "history", throughput.measure_history),
     "ranges": throughput.measure_ranges,
+    "lookups": lookups.measure_lookups,
     "formats": throughput.measure_formats,
     "search": queries.measure_search,
     "lists": queries.measure_lists,
