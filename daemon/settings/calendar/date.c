@@ -43,3 +43,13 @@ const char *date_parse(Text text, Arena *arena, int64_t *ret_days)
         *ret_days = datetime_day(&t);
         return NULL;
 }
+
+WallTime date_bound(DateTime t, bool is_end, const Zone *zone)
+{
+        if (is_end)
+                date_fix_open_end(&t);
+        const bool is_day = date_is_whole_day(&t) && (t.civil.hour == 0 ? t.offset_seconds == 0 : is_end && !t.has_offset);
+        if (is_day || t.civil.year <= 1970)
+                return zone_day_begins(zone, MAX_OF(datetime_day(&t), INT64_C(2)) + is_end);
+        return datetime_instant(&t, zone);
+}

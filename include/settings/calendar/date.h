@@ -15,3 +15,6 @@ bool date_is_whole_day(const DateTime *t);
 
 /* "31.12.99" as a last day stands for "no end", not for 1999. */
 void date_fix_open_end(DateTime *t);
+
+/* The instant at which a period begins or ends. A whole day is included. */
+WallTime date_bound(DateTime t, bool is_end, const Zone *zone);

@@ -66,13 +66,7 @@ static WallTime cell_time(const AbsenceRow *row, int column, const Zone *zone)
                                                 .data);
                 return WALL_NONE;
         }
-        if (column == AWAY_UNTIL)
-                date_fix_open_end(&t);
-        bool is_day = date_is_whole_day(&t) &&
-                      (t.civil.hour == 0 ? t.offset_seconds == 0 : column == AWAY_UNTIL && !t.has_offset);
-        if (is_day || t.civil.year <= 1970)
-                return zone_day_begins(zone, MAX_OF(datetime_day(&t), INT64_C(2)) + (column == AWAY_UNTIL));
-        return datetime_instant(&t, zone);
+        return date_bound(t, column == AWAY_UNTIL, zone);
 }
 
 /* Resolves the cell to the ID of a person or group, or returns an absent text. An unknown name is only a warning: a
