@@ -299,6 +299,52 @@ static void a_hundred_thousand_territories_are_searched_not_read(void **state UN
                 assert_null(roster_territory(&roster, (Text){ letters, long_bytes }, DAY_1));
 }
 
+static void accents_are_ignored_only_if_nothing_else_matches(void **state UNUSED)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(4096);
+        const Person persons[] = {
+                { .id = TEXT("1"), .name = TEXT("Zoë Clarke"), .email = TEXT("zoë@example.com"), ALWAYS },
+                { .id = TEXT("2"), .name = TEXT("René Roy"), ALWAYS },
+                { .id = TEXT("3"), .name = TEXT("Rene Roy"), ALWAYS },
+                { .id = TEXT("4"), .name = TEXT("Léa Voss"), ALWAYS },
+                { .id = TEXT("5"), .name = TEXT("Lèa Voss"), ALWAYS },
+                { .id = TEXT("6"), .name = TEXT("Jose Munoz"), ALWAYS },
+                { .id = TEXT("7"), .name = TEXT("Inés Roth"), ALWAYS },
+        };
+        const Person removed[] = { { .id = TEXT("8"), .name = TEXT("Ines Roth") } };
+        Roster leavers = { .persons = removed, .person_count = COUNT_OF(removed) };
+        Roster roster = { .persons = persons, .person_count = COUNT_OF(persons), .leavers = &leavers };
+        roster_index_people(&leavers, DAY_1, arena);
+        roster_index_people(&roster, DAY_1, arena);
+
+        assert_true(text_is(roster_resolve(&roster, TEXT("Zoe Clarke")), "1"));
+        assert_true(text_is(roster_resolve(&roster, TEXT("CLARKE Zoe")), "1"));
+        assert_true(text_is(roster_resolve(&roster, TEXT("José Muñoz")), "6"));
+        assert_true(text_is(roster_resolve(&roster, TEXT("René Roy")), "2"));
+        assert_true(text_is(roster_resolve(&roster, TEXT("Roy Rene")), "3"));
+        assert_null(roster_resolve(&roster, TEXT("zoe@example.com")).data);
+        assert_null(roster_resolve(&roster, TEXT("Lea Voss")).data);
+        assert_string_equal(roster_ambiguity_text(&roster, TEXT("Lea Voss"), arena).data, "two people have this name: 4, 5");
+        assert_null(roster_resolve(&roster, TEXT("Ines Roth")).data);
+        assert_true(text_is(roster_resolve_with_leavers(&roster, TEXT("Ines Roth")), "8"));
+}
+
+static void a_shared_address_lists_each_person_once_and_not_too_many(void **state UNUSED)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(4096);
+        Person persons[13];
+        for (size_t i = 0; i < COUNT_OF(persons); i++)
+                persons[i] = (Person){ .id = arena_textf(arena, "%c", (int)('a' + MAX_OF(i, (size_t)1) - 1)),
+                                       .email = TEXT("desk@example.com"),
+                                       .from = i == 0 ? WALL_NONE : DAY_1,
+                                       .until = i == 0 ? DAY_1 : WALL_NEVER };
+        Roster roster = { .persons = persons, .person_count = COUNT_OF(persons) };
+        roster_index_people(&roster, DAY_2, arena);
+        assert_string_equal(roster_ambiguity_text(&roster, TEXT("desk@example.com"), arena).data,
+                            "12 people have this email address: a, b, c, d, e, f, g, h, i and 3 more");
+        assert_null(roster_ambiguity_text(&roster, TEXT("a"), arena).data);
+}
+
 int main(void)
 {
         const struct CMUnitTest tests[] = {
@@ -311,6 +357,8 @@ int main(void)
                 cmocka_unit_test(only_rows_in_force_at_the_time_count),
                 cmocka_unit_test(any_list_of_territories_agrees_with_looking_at_every_row),
                 cmocka_unit_test(a_hundred_thousand_territories_are_searched_not_read),
+                cmocka_unit_test(accents_are_ignored_only_if_nothing_else_matches),
+                cmocka_unit_test(a_shared_address_lists_each_person_once_and_not_too_many),
         };
         return cmocka_run_group_tests_name("people", tests, NULL, NULL);
 }

@@ -102,5 +102,12 @@ const Person *reply_colleague(const Roster *roster, Text name, Text customer, Wa
                         found = p;
                         count++;
                 }
-        return count == 1 && !full_or_first_name_matches(customer, name, arena) ? found : NULL;
+        if (full_or_first_name_matches(customer, name, arena))
+                return NULL;
+        if (count > 0)
+                return count == 1 ? found : NULL;
+
+        /* Other spellings of a full name, such as one without its accents. */
+        found = roster_person(roster, roster_resolve(roster, name), now);
+        return found && !full_or_first_name_matches(customer, found->name, arena) ? found : NULL;
 }

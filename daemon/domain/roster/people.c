@@ -5,10 +5,12 @@
 #include "base/buffer.h"
 #include "roster/author.h"
 #include "text/name_index.h"
+#include "text/unaccent.h"
 
 typedef struct RosterNames {
         NameIndex *ids;
         NameIndex *aliases; /* e-mail addresses and names */
+        NameIndex *unaccented_names;
         NameIndex *units;
         NameIndex *former_ids;
         NameIndex *former_addresses;
@@ -130,24 +132,32 @@ static void reserved_ids_index(const Roster *roster, NameIndex *former_ids)
         }
 }
 
+static void name_add(RosterNames *names, Text name, Text id, int rank)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(INEXACT_BYTES_MAX);
+        const Text alias = alias_of(scratch, name);
+        name_index_add_ranked(names->aliases, alias, id, rank);
+        if (alias.len > 0)
+                name_index_add_ranked(names->unaccented_names, text_unaccent(alias, scratch), id, rank);
+}
+
 void roster_index_people(Roster *roster, WallTime now, Arena *arena)
 {
         RosterNames *names = arena_new_of(arena, RosterNames);
         *names = (RosterNames){ name_index_new(arena), name_index_new(arena), name_index_new(arena),
-                                name_index_new(arena), name_index_new(arena),
+                                name_index_new(arena), name_index_new(arena), name_index_new(arena),
                                 arena_array(arena, const Person *, roster->person_count + 1) };
         for (size_t i = 0; i < roster->person_count; i++) {
                 const Person *p = &roster->persons[i];
                 const int rank = (int)roster_employment(roster, p->id, now);
                 name_index_add(names->ids, p->id, p->id);
                 name_index_add_ranked(names->aliases, p->email, p->id, rank);
-                name_index_add_ranked(names->aliases, alias_of(arena, p->name), p->id, rank);
+                name_add(names, p->name, p->id, rank);
                 name_index_add(names->units, p->unit, p->unit);
                 for (size_t j = 0; j < p->former_ids.count; j++)
                         name_index_add(names->former_ids, p->former_ids.texts[j], p->id);
                 for (size_t j = 0; j < p->former_names.count; j++)
-                        name_index_add_ranked(names->aliases, alias_of(arena, p->former_names.texts[j]), p->id,
-                                              EMPLOYMENT_MAX + rank);
+                        name_add(names, p->former_names.texts[j], p->id, EMPLOYMENT_MAX + rank);
                 for (size_t j = 0; j < p->former_addresses.count; j++)
                         name_index_add(names->former_addresses, p->former_addresses.texts[j], p->id);
                 names->by_key[i] = p;
@@ -178,11 +188,17 @@ static Text name_with_last_word_first(Text name, Arena *scratch)
         return arena_join(scratch, text_from_offset(name, family.len), family);
 }
 
-/* Returns the IDs of all whom the text may mean. The first way of matching that finds anybody decides. */
-static TextList candidates_find(const Roster *roster, Text written)
+/* Finds "Ana Lima", "Lima, Ana" and "LIMA Ana". */
+static TextList name_find(const NameIndex *index, Text name, Arena *scratch)
+{
+        const TextList found = name_index_find_all(index, alias_of(scratch, name));
+        return found.count > 0 ? found : name_index_find_all(index, name_with_last_word_first(name, scratch));
+}
+
+static TextList candidates_find_with_accents(const Roster *roster, Text written)
 {
         const RosterNames *names = roster->names;
-        if (!names || written.len == 0 || written.len > INEXACT_BYTES_MAX)
+        if (!names)
                 return (TextList){ 0 };
         TextList found = name_index_find_all(names->ids, written);
         if (found.count == 0)
@@ -191,13 +207,27 @@ static TextList candidates_find(const Roster *roster, Text written)
                 return found;
 
         CLEANUP(arena_freep) Arena *scratch = arena_new(INEXACT_BYTES_MAX);
-        found = name_index_find_all(names->aliases, alias_of(scratch, written));
+        found = name_find(names->aliases, written, scratch);
+        Text label = written, name;
+        if (found.count == 0 && text_ends(written, TEXT(")")) && text_split(&label, '(', &name) && label.data)
+                return labelled_name_find(names, name, (Text){ label.data, label.len - 1 }, scratch);
+        return found;
+}
+
+/* Returns the IDs of all whom the text may mean. The first way of matching that finds anybody decides. */
+static TextList candidates_find(const Roster *roster, Text written)
+{
+        if (!roster->names || written.len == 0 || written.len > INEXACT_BYTES_MAX)
+                return (TextList){ 0 };
+        const TextList found = candidates_find_with_accents(roster, written);
         if (found.count > 0)
                 return found;
-        Text label = written, name;
-        if (text_ends(written, TEXT(")")) && text_split(&label, '(', &name) && label.data)
-                return labelled_name_find(names, name, (Text){ label.data, label.len - 1 }, scratch);
-        return name_index_find_all(names->aliases, name_with_last_word_first(written, scratch));
+
+        /* A removed Zoe Clarke must not leave her territories and rights to a Zoë Clarke. */
+        if (roster->leavers && candidates_find_with_accents(roster->leavers, written).count > 0)
+                return (TextList){ 0 };
+        CLEANUP(arena_freep) Arena *scratch = arena_new(INEXACT_BYTES_MAX);
+        return name_find(roster->names->unaccented_names, text_unaccent(written, scratch), scratch);
 }
 
 Text roster_resolve(const Roster *roster, Text written)

@@ -99,7 +99,8 @@ void roster_index_people(Roster *roster, WallTime now, Arena *arena);
 void roster_index_territories(Roster *roster, Arena *arena);
 
 /* The id of the person (employed at any time) or group that is meant: the exact id, or else, ignoring case, spacing and
- * Unicode form, an id, a former id, an e-mail address, a name or a former name ("Ana Lima", "Lima, Ana"). TEXT_NONE if there is no unique match.
+ * Unicode form, an id, a former id, an e-mail address, a name or a former name ("Ana Lima", "Lima, Ana"). If none of these
+ * matches anybody, not even a leaver, a name matches without its accents. TEXT_NONE if there is no unique match.
  * Of several people with that address or name, only those of the first Employment count, as of roster_index_people(). */
 Text roster_resolve(const Roster *roster, Text written);
 /* Also accepts a former email address, because one export may lag behind another. Settings do not use this: naming

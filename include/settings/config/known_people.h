@@ -47,7 +47,7 @@ RosterRow *known_rows_recall(Loader *l, Text file, size_t *ret_count);
 /* Gives rows with the same email address and consecutive periods the ID of the latest row, so that they count as one
  * person. Reorders the rows. */
 void known_rows_join(RosterRow *rows, size_t count);
-/* Matches the persons with the previous record, and sets their keys and former IDs. */
+/* Matches the persons with the previous record, and sets their keys and former IDs, and the roster's leavers. */
 void known_people_match(Loader *l, Person *persons);
 /* Writes the new record to Config.known_people. Call it after the managers are resolved. */
 void known_people_save(Loader *l);

@@ -49,3 +49,10 @@ def test_a_reply_that_assigns_a_case_lists_them_too(env: Env) -> None:
     assert team.mail(1, AMBIGUOUS) and team.case(1)["owner"] == "ana"
     team.pipe(reply_to(alert, "10024 should call"))
     assert team.case(1)["owner"] == "10024"
+
+
+def test_commands_and_replies_find_a_name_without_its_accents(env: Env) -> None:
+    team = start(env)
+    team.pipe(reply_to(team.mail(1), "Zoe Clarke should call"))
+    assert team.case(1)["owner"] == "10030"
+    assert [case["number"] for case in team.daemon.ctl("cases", "--owner", "Clarke, Zoe")] == [1]

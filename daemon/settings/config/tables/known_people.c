@@ -571,6 +571,36 @@ static bool name_and_address_have_changed(const KnownPerson *previous, const Per
         return has_both_names && !names_match(previous->name, p->name) && !names_match(previous->email, p->email);
 }
 
+/* Returns the leaver's ID, or "KEY:former" if the ID has been reused, so that their cases and statistics do not pass
+ * to its new holder. No row's ID has a colon. */
+static Text leaver_unique_id(const Loader *l, const KnownPerson *k)
+{
+        return roster_knows_person(l, k->id) ? arena_join(l->scratch, k->key, TEXT(":former")) : k->id;
+}
+
+static const Roster *leavers_roster_build(const Loader *l)
+{
+        Roster *leavers = arena_new_of(l->arena, Roster);
+        Person *persons = NULL;
+        size_t capacity = 0;
+        for (const KnownPerson *k = l->known->all; k < l->known->all + l->known->count; k++) {
+                if (k->match || !k->id.data)
+                        continue;
+                persons = arena_grow(l->arena, persons, leavers->person_count, &capacity, sizeof(Person));
+                persons[leavers->person_count++] = (Person){ .id = arena_text(l->arena, leaver_unique_id(l, k)),
+                                                             .name = arena_text(l->arena, k->name),
+                                                             .email = arena_text(l->arena, k->email),
+                                                             .manager = arena_text(l->arena, k->manager),
+                                                             .director = arena_text(l->arena, k->director),
+                                                             .key = arena_text(l->arena, k->key) };
+        }
+        if (persons)
+                qsort(persons, leavers->person_count, sizeof(Person), person_order);
+        leavers->persons = persons;
+        roster_index_people(leavers, l->now, l->arena);
+        return leavers;
+}
+
 void known_people_match(Loader *l, Person *persons)
 {
         const Person *end = persons + l->config->roster.person_count;
@@ -596,6 +626,7 @@ void known_people_match(Loader *l, Person *persons)
                                    "under the new name)",
                                    quoted(l, previous->name));
         }
+        l->config->roster.leavers = leavers_roster_build(l);
 }
 
 /* ---- the next record -------------------------------------------------------------------------------------------- */
@@ -637,13 +668,6 @@ static void person_write(const Loader *l, const Person *p, JsonWriter *w)
         json_close(w, '}');
 }
 
-/* Returns the leaver's ID, or "KEY:former" if the ID has been reused, so that their cases and statistics do not pass
- * to its new holder. No row's ID has a colon. */
-static Text leaver_unique_id(const Loader *l, const KnownPerson *k)
-{
-        return roster_knows_person(l, k->id) ? arena_join(l->scratch, k->key, TEXT(":former")) : k->id;
-}
-
 /* A leaver's key stays reserved, so that their links never open for somebody else. */
 static void leaver_write(const Loader *l, KnownPerson k, JsonWriter *w)
 {
@@ -651,29 +675,6 @@ static void leaver_write(const Loader *l, KnownPerson k, JsonWriter *w)
         k.id = leaver_unique_id(l, &k);
         entry_write_open(w, &k);
         json_close(w, '}');
-}
-
-static const Roster *leavers_roster_build(const Loader *l)
-{
-        Roster *leavers = arena_new_of(l->arena, Roster);
-        Person *persons = NULL;
-        size_t capacity = 0;
-        for (const KnownPerson *k = l->known->all; k < l->known->all + l->known->count; k++) {
-                if (k->match || !k->id.data)
-                        continue;
-                persons = arena_grow(l->arena, persons, leavers->person_count, &capacity, sizeof(Person));
-                persons[leavers->person_count++] = (Person){ .id = arena_text(l->arena, leaver_unique_id(l, k)),
-                                                             .name = arena_text(l->arena, k->name),
-                                                             .email = arena_text(l->arena, k->email),
-                                                             .manager = arena_text(l->arena, k->manager),
-                                                             .director = arena_text(l->arena, k->director),
-                                                             .key = arena_text(l->arena, k->key) };
-        }
-        if (persons)
-                qsort(persons, leavers->person_count, sizeof(Person), person_order);
-        leavers->persons = persons;
-        roster_index_people(leavers, l->now, l->arena);
-        return leavers;
 }
 
 void known_people_save(Loader *l)
@@ -692,5 +693,4 @@ void known_people_save(Loader *l)
                         leaver_write(l, *k, &w);
         json_close(&w, ']');
         l->config->known_people = arena_text(l->arena, buffer_text(&b));
-        l->config->roster.leavers = leavers_roster_build(l);
 }
