@@ -267,6 +267,20 @@ static void a_message_cannot_have_everybody_informed(void **state UNUSED)
         assert_true(routed.trail.len < 10000);
 }
 
+static void the_trail_says_why_the_territorys_owner_is_not_informed(void **state UNUSED)
+{
+        static const Written ROUTES[] = { { NULL, ROUTE_OWNER_PARTY, "desk", "territory", false } };
+        const Survey *s = survey_example();
+        Routed routed = route(s, ROUTES, 1, "{\"response_id\":1,\"account\":{\"territory\":\"DE-N\"}}");
+        assert_text(informed(&routed), "joe ");
+        routed = route(s, ROUTES, 1, "{\"response_id\":1,\"account\":{\"territory\":\"UKI\"}}");
+        assert_int_equal(routed.inform_count, 0);
+        assert_non_null(strstr(routed.trail.data,
+                               "\"not_informed\":[\"territory UKI belongs to ben, who is not currently in the roster"));
+        routed = route(s, ROUTES, 1, "{\"response_id\":1,\"account\":{\"territory\":\"US\"}}");
+        assert_non_null(strstr(routed.trail.data, "has no current row in territories.csv"));
+}
+
 int main(void)
 {
         const struct CMUnitTest tests[] = {
@@ -278,6 +292,7 @@ int main(void)
                 cmocka_unit_test(an_unknown_condition_is_no_match),
                 cmocka_unit_test(who_is_informed_exists_once_and_is_not_the_owner),
                 cmocka_unit_test(a_message_cannot_have_everybody_informed),
+                cmocka_unit_test(the_trail_says_why_the_territorys_owner_is_not_informed),
         };
         return cmocka_run_group_tests_name("route", tests, make_arena, free_arena);
 }

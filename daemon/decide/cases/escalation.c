@@ -73,12 +73,13 @@ static int reassigning_step_find(Txn *tx, const Subject *s, Step *ret)
 }
 
 /* Returns the step's recipient, or the group that the step names if the recipient is one of its members. */
-static Party step_new_owner(const Txn *tx, const Policy *policy, const Step *step)
+static Party step_new_owner(const Txn *tx, const Subject *s, const Step *step)
 {
         const Roster *roster = &tx->config->roster;
-        const Text named = policy->ladder[step->rung].tell[0].name;
-        const bool is_member = group_has(roster_group(roster, named), step->recipient);
-        return roster_party(roster, is_member ? named : step->recipient, tx->now);
+        const Recipient *to = &s->policy->ladder[step->rung].tell[0];
+        const Group *named = recipient_is_territory_owner(to, roster) ? ladder_territory_owner(&s->scene).group
+                                                                      : roster_group(roster, to->name);
+        return roster_party(roster, group_has(named, step->recipient) ? named->id : step->recipient, tx->now);
 }
 
 static bool can_take_over(Txn *tx, const Subject *s, Party next)
@@ -101,7 +102,7 @@ static int policy_reassign(Txn *tx, Subject *s, bool *ret_is_done)
                 return r;
 
         CaseEvent event = transfer_event(tx, TEXT(AUTHOR_POLICY));
-        CaseTransfer transfer = { TRANSFER_STEP, step_new_owner(tx, s->policy, &step), .step = step.rung };
+        CaseTransfer transfer = { TRANSFER_STEP, step_new_owner(tx, s, &step), .step = step.rung };
         event.choice = arena_textf(tx->arena, "reassigned by escalation step %d", step.rung + 1);
         r = transfer_choose(tx, s, &transfer, &event);
         if (r < 0 || !can_take_over(tx, s, transfer.to))

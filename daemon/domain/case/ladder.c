@@ -4,6 +4,7 @@
 #include "case/delivery_key.h"
 #include "case/follow_up.h"
 #include "case/quiet.h"
+#include "rules/route.h"
 
 /* Steps under construction. */
 typedef struct Plan {
@@ -193,6 +194,27 @@ static bool plan_field(Plan *p, Text name, Step step)
         return somebody;
 }
 
+Party ladder_territory_owner(const LadderScene *scene)
+{
+        const Text id = scene->response ? territory_owner_id(scene->roster, scene->response, scene->now) : TEXT_NONE;
+        return roster_owner(scene->roster, id, scene->now);
+}
+
+/* The territory's owner usually owns the case too. An alert, or a step that also goes to the owner, then needs no second
+ * recipient. Any other step does, or the escalation could end in silence. False: the step still needs a recipient. */
+static bool plan_territory_owner(Plan *p, Step step)
+{
+        const LadderScene *scene = p->scene;
+        const Party party = ladder_territory_owner(scene);
+        if (!party_is_somebody(party))
+                return false;
+        const Text id = party_id(party);
+        const bool owns_case = text_equal(id, party_id(scene->owner)) || party_includes(scene->owner, id);
+        if (!owns_case && plan_party(p, party, step, false))
+                return true;
+        return step.message == MESSAGE_ALERT || rung_tells(&scene->policy->ladder[step.rung], RECIPIENT_OWNER);
+}
+
 static void plan_channel(Plan *p, Text name, Step step)
 {
         step.recipient = arena_textf(p->arena, "channel:" TEXT_F, TEXT_ARG(name));
@@ -222,7 +244,12 @@ static void plan_recipient(Plan *p, const Recipient *to, Step step)
                 break;
         case RECIPIENT_GROUP:
         case RECIPIENT_PERSON:
-                is_there = plan_id(p, to->name, step);
+                if (recipient_is_territory_owner(to, scene->roster)) {
+                        step.why = RECIPIENT_FIELD; /* The response names this person too, and the rights are the same. */
+                        is_there = plan_territory_owner(p, step);
+                } else {
+                        is_there = plan_id(p, to->name, step);
+                }
                 break;
         case RECIPIENT_FIELD:
                 is_there = plan_field(p, to->name, step);

@@ -185,7 +185,7 @@ bool recipient_parse(Text text, Recipient *ret)
         if (has_name != (name.data != NULL) || (has_name && name.len == 0) || text_has_control(name) ||
             !text_equal(name, text_trim(name)))
                 return false;
-        *ret = (Recipient){ kind, name };
+        *ret = (Recipient){ kind, name, .may_be_territory = text_is(text, "territory") };
         return true;
 }
 
@@ -203,11 +203,18 @@ bool policy_counts_as_reached(const Policy *policy, Text result)
         return text_is_among(result, policy->reached_by, policy->reached_by_count);
 }
 
+bool rung_tells(const Rung *rung, RecipientKind kind)
+{
+        for (size_t i = 0; i < rung->tell_count; i++)
+                if (rung->tell[i].kind == kind)
+                        return true;
+        return false;
+}
+
 bool policy_tells(const Policy *policy, RecipientKind kind)
 {
         for (const Rung *rung = policy->ladder; rung < policy->ladder + policy->rung_count; rung++)
-                for (size_t i = 0; i < rung->tell_count; i++)
-                        if (rung->tell[i].kind == kind)
-                                return true;
+                if (rung_tells(rung, kind))
+                        return true;
         return false;
 }

@@ -179,6 +179,16 @@ static void inform_field(Router *router, Text name, Routed *ret)
                              arena_textf(router->arena, TEXT_F " is %s", TEXT_ARG(name), value_why_text(value->why)));
 }
 
+static void inform_territory_owner(Router *router, Routed *ret)
+{
+        Text why;
+        const Party owner = territory_owner(router, &why);
+        if (party_is_somebody(owner))
+                inform_add(router, party_id(owner), ret);
+        else
+                not_informed(router, why);
+}
+
 static void inform_resolve(Router *router, const Route *route, Routed *ret)
 {
         ret->inform = route->inform_count > 0 ? arena_array(router->arena, Text, INFORM_MAX) : NULL;
@@ -188,6 +198,8 @@ static void inform_resolve(Router *router, const Route *route, Routed *ret)
                 must(to->kind == RECIPIENT_PERSON || to->kind == RECIPIENT_GROUP || to->kind == RECIPIENT_FIELD);
                 if (to->kind == RECIPIENT_FIELD)
                         inform_field(router, to->name, ret);
+                else if (recipient_is_territory_owner(to, router->roster))
+                        inform_territory_owner(router, ret);
                 else
                         inform_add(router, to->name, ret);
         }
@@ -249,12 +261,30 @@ void route_resolve(const RouteTable *table, const Roster *roster, Response *r, S
         ret->trail = buffer_text(&buffer);
 }
 
+bool recipient_is_territory_owner(const Recipient *to, const Roster *roster)
+{
+        return to->may_be_territory && !roster_resolve(roster, to->name).data;
+}
+
+bool recipients_have_territory_owner(const Recipient *list, size_t count, const Roster *roster)
+{
+        for (size_t i = 0; i < count; i++)
+                if (recipient_is_territory_owner(&list[i], roster))
+                        return true;
+        return false;
+}
+
+Text territory_owner_id(const Roster *roster, Response *r, WallTime at)
+{
+        const Territory *row = roster_territory(roster, response_text(r, FIELD_TERRITORY), at);
+        return row ? row->owner : TEXT_NONE;
+}
+
 static Text owner_id(const Route *route, const Roster *roster, Response *r, WallTime at)
 {
         if (route->owner_kind != ROUTE_OWNER_TERRITORY)
                 return route->owner_kind == ROUTE_OWNER_FIELD ? response_text(r, route->owner_field) : route->owner;
-        const Territory *row = roster_territory(roster, response_text(r, FIELD_TERRITORY), at);
-        return row ? row->owner : TEXT_NONE;
+        return territory_owner_id(roster, r, at);
 }
 
 /* As route_resolve(), but without a trail, because every satisfied response passes here. */
@@ -310,6 +340,8 @@ uint64_t route_unreadable_fields(const RouteTable *table, Response *r, Severity 
                 for (const Recipient *to = route->inform; to < route->inform + route->inform_count; to++)
                         if (to->kind == RECIPIENT_FIELD && field_find(r->fields, to->name, &field))
                                 fields |= bit_if_unreadable(r, field);
+                        else if (to->may_be_territory)
+                                fields |= bit_if_unreadable(r, FIELD_TERRITORY);
                 if (route->owner_kind == ROUTE_OWNER_PARTY)
                         break;
                 field = route->owner_kind == ROUTE_OWNER_FIELD ? route->owner_field : FIELD_TERRITORY;

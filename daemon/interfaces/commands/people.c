@@ -67,7 +67,7 @@ void command_territories(Request *q, const TerritoriesArgs *a UNUSED, Session *s
         const Config *config = session_config(session);
         const Roster *roster = &config->roster;
         json_open(&q->json, '{');
-        json_field_bool(&q->json, "used", routes_have_owner(&config->routes, ROUTE_OWNER_TERRITORY));
+        json_field_bool(&q->json, "used", config_uses_territories(config));
         json_field_open(&q->json, "territories", '[');
         for (const Territory *t = roster->territories; t < roster->territories + roster->territory_count; t++)
                 if (!wall_before(now, t->from) && wall_before(now, t->until))

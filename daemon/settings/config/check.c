@@ -591,6 +591,19 @@ static bool uses_groups(const Config *config)
         return is_used;
 }
 
+bool config_uses_territories(const Config *config)
+{
+        const RouteTable *table = &config->routes;
+        for (const Route *route = table->routes; route < table->routes + table->count; route++)
+                if (recipients_have_territory_owner(route->inform, route->inform_count, &config->roster))
+                        return true;
+        for (const Policy *policy = config->policies; policy < config->policies + config->policy_count; policy++)
+                for (const Rung *rung = policy->ladder; rung < policy->ladder + policy->rung_count; rung++)
+                        if (recipients_have_territory_owner(rung->tell, rung->tell_count, &config->roster))
+                                return true;
+        return routes_have_owner(table, ROUTE_OWNER_TERRITORY);
+}
+
 static void territories_warn(const Config *config, Buffer *b)
 {
         bool is_mapped = false;
@@ -649,8 +662,7 @@ void config_write_unused(const Config *config, const Config *running, Buffer *b)
                             "\"Mo-Fr 09:00-17:00\", or hours = \"24/7\" if that is intended\n",
                             TEXT_ARG(config->tree->main->file), TEXT_ARG(owner));
         unread_scores_write(config, b);
-        if (config->roster.territory_count > 0 && !routes_have_owner(&config->routes, ROUTE_OWNER_TERRITORY) &&
-            !lookup_of_territories(&config->fields))
+        if (config->roster.territory_count > 0 && !config_uses_territories(config) && !lookup_of_territories(&config->fields))
                 territories_warn(config, b);
         if (config->roster.group_count > 0 && !uses_groups(config))
                 buffer_putf(

@@ -18,7 +18,7 @@ typedef struct LadderScene {
         Party catch_all;
         const Text *inform; /* the route's list */
         size_t inform_count;
-        Response *response; /* for recipients that a field names; may be NULL */
+        Response *response; /* for recipients that a field or the territory names; may be NULL */
         WallTime submitted_at;
         WallTime window_ends_at;
         WallTime now;
@@ -28,6 +28,9 @@ typedef struct LadderScene {
 /* The whole ladder, for a case that opens or opens again. People whom the route informs get the first alert, unless a
  * step names them. */
 StepList ladder_plan(const LadderScene *scene, Arena *arena);
+
+/* Whom `tell = "territory"` means now; nobody if the response has no row, or its owner has left. */
+Party ladder_territory_owner(const LadderScene *scene);
 
 /* The waiting steps for another owner: who was told stays told, what waited goes to the new owner and their manager.
  * with_alert: the new owner is told at once (assign); otherwise they know already (claim). */

@@ -51,6 +51,7 @@ typedef enum RecipientKind {
 typedef struct Recipient {
         RecipientKind kind;
         Text name; /* group, person, field or channel; absent for the others */
+        bool may_be_territory; /* the bare word "territory": see recipient_is_territory_owner() */
 } Recipient;
 
 const char *recipient_kind_text(RecipientKind kind); /* "owner", "manager", ... as written */
@@ -112,4 +113,5 @@ typedef struct Policy {
 bool policy_counts_as_reached(const Policy *policy, Text result);
 bool policy_alerts_any_time(const Policy *policy); /* the owner's alert does not wait for working hours */
 
+bool rung_tells(const Rung *rung, RecipientKind kind);
 bool policy_tells(const Policy *policy, RecipientKind kind); /* in any step */

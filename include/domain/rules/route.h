@@ -18,7 +18,7 @@ typedef struct Route {
         RouteOwnerKind owner_kind;
         Text owner; /* id, or the field's name */
         FieldId owner_field;
-        const Recipient *inform; /* persons, groups, fields */
+        const Recipient *inform; /* persons, groups, fields, the territory's owner */
         size_t inform_count;
         bool is_shadow;  /* nobody is told */
         bool is_control; /* a shadow that a pilot is compared with */
@@ -40,6 +40,14 @@ static inline uint64_t routes_owner_fields(const RouteTable *table)
                         fields |= UINT64_C(1) << table->routes[i].owner_field;
         return fields;
 }
+
+/* Returns whether the recipient is the owner of the response's row in territories.csv. That is what "territory" means,
+ * unless a person or group has this ID. An archived policy is read without a roster, so parsing cannot decide it. */
+bool recipient_is_territory_owner(const Recipient *to, const Roster *roster);
+bool recipients_have_territory_owner(const Recipient *list, size_t count, const Roster *roster);
+
+/* Returns the ID of the owner of the response's row in territories.csv, who may have left; absent if it has no row. */
+Text territory_owner_id(const Roster *roster, Response *r, WallTime at);
 
 enum {
         INFORM_MAX = 64

@@ -499,6 +499,7 @@ void config_write(const Config *config, Buffer *b);
 /* For -t and reload: a line for each table and channel that nothing uses, and one if nobody has working hours.
  * running: NULL, or what it replaces; a nightly reload does not repeat the latter. */
 void config_write_unused(const Config *config, const Config *running, Buffer *b);
+bool config_uses_territories(const Config *config); /* to choose an owner, or somebody to notify */
 
 /* The keys that differ and that only a restart can change, "kafka.brokers, store.sqlite"; TEXT_NONE if there are none.
  */

@@ -102,7 +102,7 @@ static bool policy_tells_field(const Policy *p)
 {
         for (size_t i = 0; i < p->rung_count; i++)
                 for (size_t j = 0; j < p->ladder[i].tell_count; j++)
-                        if (p->ladder[i].tell[j].kind == RECIPIENT_FIELD)
+                        if (p->ladder[i].tell[j].kind == RECIPIENT_FIELD || p->ladder[i].tell[j].may_be_territory)
                                 return true;
         return false;
 }

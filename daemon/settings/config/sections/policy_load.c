@@ -3,7 +3,7 @@
 #include "config/loader.h"
 
 #define TELL_FORMS                                                                                                   \
-        "owner, manager, director, delegate, inform, group:ID, person:ID, field:NAME, channel:NAME, or the ID of a person or group"
+        "owner, manager, director, delegate, inform, territory, group:ID, person:ID, field:NAME, channel:NAME, or the ID of a person or group"
 
 static bool rung_recipients(Loader *l, const Setting *group, Rung *rung)
 {

@@ -43,7 +43,8 @@ static void keywords_offer(const Setting *where, RecipientKind kind, Suggestion 
                                                RECIPIENT_DELEGATE, RECIPIENT_INFORM };
         for (size_t i = 0; i < COUNT_OF(words) && kind == RECIPIENT_PERSON && text_is(where->name, "tell"); i++)
                 suggestion_offer(nearest, text_from(recipient_kind_text(words[i])));
-        if (text_is(where->name, "owner"))
+        const bool takes_territory = text_is(where->name, "tell") || text_is(where->name, "inform");
+        if (text_is(where->name, "owner") || (takes_territory && kind == RECIPIENT_PERSON))
                 suggestion_offer(nearest, TEXT("territory"));
 }
 
@@ -74,12 +75,25 @@ static void recipient_report(Loader *l, const Setting *where, const Recipient *r
                 setting_fault(l, where, name, "%s (the name is skipped)", message.data);
 }
 
+static void territory_namesake_warn(const Loader *l, const Setting *where, Text id)
+{
+        const char *kind = roster_knows_person(l, id) ? "person" : "group";
+        setting_warning(l, where,
+                        TEXT_F ": \"territory\" means the %s with that ID, not the territory's owner; write "
+                               "\"%s:" TEXT_F "\" if you mean this %s, or else change the ID",
+                        TEXT_ARG(where->name), kind, kind, TEXT_ARG(id), kind);
+}
+
 bool loader_recipient(Loader *l, const Setting *where, Recipient *recipient)
 {
         Text name = recipient->name;
         FieldId field;
         if (recipient->kind == RECIPIENT_FIELD)
                 return route_field(l, where, name, true, &field);
+        if (recipient_is_territory_owner(recipient, &l->config->roster))
+                return loader_fields_are_mapped(l, where, UINT64_C(1) << FIELD_TERRITORY);
+        if (recipient->may_be_territory)
+                territory_namesake_warn(l, where, name);
         bool is_person = recipient->kind == RECIPIENT_PERSON, is_group = recipient->kind == RECIPIENT_GROUP;
         if ((!is_person && !is_group) || l->people_are_incomplete || (is_person && roster_knows_person(l, name)))
                 return true;
@@ -143,7 +157,7 @@ static void route_inform(Loader *l, const Setting *group, Route *route)
                 else
                         setting_error(
                                 l, setting,
-                                "inform %s is not allowed; expected \"field:NAME\", or the ID of a person or group",
+                                "inform %s is not allowed; expected \"territory\", \"field:NAME\", or the ID of a person or group",
                                 quoted(l, texts[i]));
 }
 
