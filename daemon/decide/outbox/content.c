@@ -327,6 +327,7 @@ Delivery *outbox_prepare(const Txn *tx, const Subject *s, const Case *c, const D
         const Quoting quoting = c ? recipient_quoting(tx, s, c, row) : QUOTING_ALL;
         if (quoting != QUOTING_ALL)
                 quotations_remove(s, d, about, quoting);
+        about->is_full_copy = about->reader && is_alert_copy(row->message, row->why) && !about->is_restricted;
         if (row->obstacle == OBSTACLE_CONTENT && !s->list) /* A list passes it on to its entries. */
                 rejected_quotations_remove(s, d, about);
         return d;

@@ -725,14 +725,16 @@ static Quoting quoting_allowed_for_reader(const Txn *tx, const Subject *s, const
 
         /* A recipient whom the configuration names may read everything, and so may one whose own reply or task the
          * message is about. A substitute does not inherit this right. A step for the director may reach a manager's
-         * manager, whom nobody has named, so the access rules decide. */
+         * manager, whom nobody has named, so the access rules decide. They also do for a copy of the alert, whose
+         * reader has nothing to do. */
+        const bool is_copy = is_alert_copy(row->message, row->why);
         const bool is_step =
                 delivery_step(row) >= 0 || (delivery_is_computed_line(row) && !is_of_follow_up(row->message));
         const bool is_own_task = is_of_follow_up(row->message) && row->why == RECIPIENT_PERSON;
-        const bool is_named = is_step && row->why != RECIPIENT_DIRECTOR;
+        const bool is_named = is_step && row->why != RECIPIENT_DIRECTOR && !is_copy;
         if ((is_named || is_own_task) && !row->instead_of.data)
                 return QUOTING_ALL;
-        if (row->why == RECIPIENT_INFORM || row->message == MESSAGE_ANSWER)
+        if ((row->why == RECIPIENT_INFORM && !is_copy) || row->message == MESSAGE_ANSWER)
                 return QUOTING_ALL;
         Subject now = *s;
         Txn reading = *tx;

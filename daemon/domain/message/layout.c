@@ -154,7 +154,7 @@ static bool field_is_already_shown(const Facts *facts, FieldId field, const Text
 /* Adds rows for the customer's earlier complaints, and then for the labelled fields. */
 static void earlier_feedback_and_fields_add(TableDraft *t, Details details, const Text *values)
 {
-        const FactTable earlier = values[WORDING_TO_ACT].data ? t->facts->occasion.earlier : (FactTable){ 0 };
+        const FactTable earlier = wording_shows_response(t->facts) ? t->facts->occasion.earlier : (FactTable){ 0 };
         for (size_t i = 0; i < earlier.count; i++)
                 t->rows[t->count++] = earlier.rows[i];
         const Response *response = t->facts->response;
@@ -194,8 +194,8 @@ TableRow layout_more_row(size_t count, const Language *language, Arena *arena)
 
 FactTable layout_values(const Facts *facts, Arena *arena, Text *values)
 {
-        const bool is_asked = values[WORDING_TO_ACT].data && facts->response;
-        const Details details = details_of(is_asked ? facts->response : NULL, facts->language, arena);
+        const bool shows_response = wording_shows_response(facts) && facts->response;
+        const Details details = details_of(shows_response ? facts->response : NULL, facts->language, arena);
         const Text email = values[WORDING_EMAIL];
         const bool has_score = !text_equal(values[WORDING_RATING], values[WORDING_ANSWER]);
         const TextList scores = has_score ? wording_other_scores(facts, arena) : (TextList){ 0 };
@@ -215,7 +215,7 @@ FactTable layout_values(const Facts *facts, Arena *arena, Text *values)
         else
                 row_add(&t, PHRASE("Feedback"), values[WORDING_RATING], TEXT_NONE);
         scores_add(&t, scores, 0, SCORES_ABOVE_PHONE);
-        if (is_asked) {
+        if (shows_response) {
                 values[WORDING_WORDS] =
                         layout_quote(arena, response_text(facts->response, FIELD_COMMENT), QUOTE_CHARACTERS);
                 row_add_from_label_colon_value(&t, values[WORDING_ACCOUNT_VALUE]);

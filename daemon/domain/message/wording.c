@@ -214,11 +214,11 @@ static Wording page_make(WordingPage page, const Facts *facts)
                           .value = value.data ? value : if_contained(body, page.values[WORDING_VALUE]) };
 }
 
-/* Only what the template shows gets a button, and not a number or address that has just failed. */
+/* Only what the template shows gets a button, and not a number or address that has just failed. A copy has none. */
 static void reach_put(Wording *wording, const Facts *facts, const Text *values)
 {
         const Case *c = facts->c;
-        if (!c || c->state == CASE_CLOSED || c->is_drill)
+        if (!c || c->state == CASE_CLOSED || c->is_drill || !values[WORDING_TO_ACT].data)
                 return;
         if (!contact_has_bounced(c, "phone"))
                 wording->phone = if_contained(wording->body, values[WORDING_PHONE]);
@@ -310,7 +310,7 @@ static Wording template_apply(const Facts *facts, const Mustache *template, bool
                 page.first = arena_join(arena, page.first, page.first.data ? TEXT("\n") : TEXT(""), facts->occasion.latest_note);
         wording_values(facts, arena, page.values);
         const FactTable table = layout_values(facts, arena, page.values);
-        if (is_custom && page.values[WORDING_TO_ACT].data)
+        if (is_custom && wording_shows_response(facts))
                 details_template_values(facts->response, facts->language, arena, page.values + WORDING_MAX);
         Wording wording = page_make(page, facts);
         if (is_custom && wording.body.len == 0)

@@ -9,8 +9,8 @@
 #include "text/outside.h"
 #include "values/contact_address.h"
 
-/* From the facts of a case to short texts. Three kinds of readers: who is asked to act sees everything they need, who
- * is only informed sees no words of the customer, and a room sees neither the customer nor how anybody is doing. */
+/* From the facts of a case to short texts. Three kinds of readers: who is asked to act or gets a full copy sees the whole
+ * response, others see no words of the customer, and a room sees neither the customer nor how anybody is doing. */
 
 enum {
         COMMENT_CHARACTERS = 140,
@@ -72,14 +72,20 @@ static bool stands_for_owner(const Facts *facts)
         return is_owner || facts->why == RECIPIENT_OWNER || facts->why == RECIPIENT_DELEGATE;
 }
 
-/* An alert to anybody but the owner only informs: two people would call otherwise. */
 bool wording_asks_to_act(const Facts *facts)
 {
         if (facts->is_shared || facts->is_restricted || facts->why == RECIPIENT_CHANNEL)
                 return false;
-        if (stands_for_owner(facts) || facts->why == RECIPIENT_CATCH_ALL)
+        if (stands_for_owner(facts))
                 return true;
-        return message_has(facts->message, KIND_ASKS_ANY_RECIPIENT) && facts->why != RECIPIENT_INFORM;
+        if (facts->is_full_copy || is_alert_copy(facts->message, facts->why) || facts->why == RECIPIENT_INFORM)
+                return false;
+        return facts->why == RECIPIENT_CATCH_ALL || message_has(facts->message, KIND_ASKS_ANY_RECIPIENT);
+}
+
+bool wording_shows_response(const Facts *facts)
+{
+        return facts->is_full_copy || wording_asks_to_act(facts);
 }
 
 /* --- times --- */
@@ -484,7 +490,7 @@ static Text entered_by_text(const Values *v)
                       : say(v, PHRASE("Complaint entered by staff"));
 }
 
-/* How the customer can be reached and what they wrote: for who is asked to act, and nobody else. */
+/* How the customer can be reached and what they wrote. */
 static void contact_put(Values *v)
 {
         Text email = email_normalise(field_text(v, FIELD_EMAIL), v->arena);
@@ -510,7 +516,7 @@ static void answer_put(Values *v)
         v->texts[WORDING_RATING] = answer_text(v, scores ? rating_of(v, leading) : TEXT_NONE, v->texts[WORDING_TOUCHPOINT]);
         if (is_manual(v))
                 v->texts[WORDING_ANSWER] = v->texts[WORDING_RATING] = entered_by_text(v);
-        if (v->is_asked)
+        if (wording_shows_response(v->facts))
                 contact_put(v);
 }
 
@@ -828,7 +834,7 @@ static void urgency_put(Values *v)
         v->texts[WORDING_SEVERITY] = say(v, severity_text(v->c->severity));
         if (v->c->severity >= SEVERITY_HIGH)
                 v->texts[WORDING_SEVERE] = arena_capital(v->arena, v->texts[WORDING_SEVERITY]);
-        if (!v->is_asked || !v->c->measure.value.is_known)
+        if (!wording_shows_response(v->facts) || !v->c->measure.value.is_known)
                 return;
         v->texts[WORDING_VALUE] = value_text(v, true);
         v->texts[WORDING_ACCOUNT_VALUE] = value_text(v, false);

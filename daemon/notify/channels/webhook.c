@@ -162,12 +162,11 @@ static Text field_value(Response *r, Text name, Arena *arena)
         return grapheme_clean(arena, value->type == VALUE_TEXT ? value->text : buffer_text(&b), FIELD_BYTES_MAX);
 }
 
-/* A system may know all fields, a person what they need to act. */
-static bool may_see_fields(const Delivery *d, const Text *values)
+/* A system may know all fields, a person those that any notification would show them. */
+static bool may_see_fields(const Delivery *d)
 {
         const About *about = d->about;
-        return about->response && !about->channel->is_shared &&
-               (!about->reader || values[BODY_WORDING + WORDING_TO_ACT].data);
+        return about->response && !about->channel->is_shared && (!about->reader || delivery_shows_response(d));
 }
 
 /* A CRM refuses the whole record for an address such as foo@bar or john@gmail.c. */
@@ -180,12 +179,11 @@ static Text customer_email(Response *r, Arena *arena)
         return letters >= 2 && letters < address.len && address.data[address.len - 1 - letters] == '.' ? address : TEXT_NONE;
 }
 
-/* The wording's values are there already. */
 static void customer_values_put(const Delivery *d, const Mustache *template, Arena *arena, Text *values)
 {
         const About *about = d->about;
         const FieldTable *fields = about->channel->body.fields;
-        if (!may_see_fields(d, values))
+        if (!may_see_fields(d))
                 return;
         values[BODY_CUSTOMER_ID] = about->c ? about->c->customer : TEXT_NONE;
         if (mustache_use(template, BODY_CUSTOMER_EMAIL) != MUSTACHE_UNUSED)
@@ -222,8 +220,6 @@ static Text webhook_url(const Delivery *d, Arena *arena)
                 return d->about->channel->url;
         Text values[BODY_NAMES_MAX] = { 0 };
         own_values_put(d, arena, values);
-        if (d->about->response)
-                delivery_values(d, d->due_at, arena, &values[BODY_WORDING]);
         customer_values_put(d, template, arena, values);
         return body_url_is_complete(template, values) ? body_url_render(template, values, arena) : TEXT_NONE;
 }

@@ -291,6 +291,37 @@ static const Zone *zone_of(const About *about)
         return zone && !text_is(zone->name, "UTC") ? zone : NULL;
 }
 
+static bool is_full_copy(const Delivery *d)
+{
+        return d->about->is_full_copy && !d->about->channel->is_shared;
+}
+
+/* The facts that decide what the reader is asked and shown. */
+static Facts reader_facts(const Delivery *d)
+{
+        return (Facts){
+                .message = message_of(d),
+                .c = d->about->c,
+                .why = d->why,
+                .reader_id = d->about->reader ? d->about->reader->id : TEXT_NONE,
+                .is_shared = d->about->channel->is_shared,
+                .is_restricted = d->about->is_restricted,
+                .is_full_copy = is_full_copy(d),
+        };
+}
+
+bool delivery_requests_action(const Delivery *d)
+{
+        const Facts facts = reader_facts(d);
+        return wording_asks_to_act(&facts);
+}
+
+bool delivery_shows_response(const Delivery *d)
+{
+        const Facts facts = reader_facts(d);
+        return !d->about->customer && wording_shows_response(&facts);
+}
+
 static Facts facts_of(const Delivery *d, WallTime now, Arena *arena)
 {
         /* The minute for which a backlog is gathered does not explain a delay of days. */
@@ -338,6 +369,7 @@ static Facts facts_of(const Delivery *d, WallTime now, Arena *arena)
                 .has_full_layout = d->about->channel->driver->has_full_layout,
                 .is_mail = d->about->channel->driver->is_mail,
                 .is_restricted = d->about->is_restricted,
+                .is_full_copy = is_full_copy(d),
                 .takes_replies = takes_replies(d, link),
                 .takes_mail = takes_replies(d, link) && !d->about->channel->has_buttons,
                 .reader_id = d->about->reader ? d->about->reader->id : TEXT_NONE,

@@ -3,14 +3,6 @@
 #include "deliver/about.h"
 #include "deliver/link.h"
 
-static bool delivery_requests_action(const Delivery *d)
-{
-        const Facts facts = {
-                .message = d->message, .c = d->about->c, .why = d->why, .reader_id = d->about->reader->id
-        };
-        return !d->about->is_restricted && wording_asks_to_act(&facts);
-}
-
 bool delivery_links_to_team(const Delivery *d)
 {
         const AboutList *list = d->about->list;

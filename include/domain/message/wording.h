@@ -119,6 +119,7 @@ typedef struct Facts {
         bool has_full_layout; /* mail and chat; texts for systems, SMS, ntfy and pagers stay short */
         bool is_mail;
         bool is_restricted; /* the reader has no access to the case */
+        bool is_full_copy;  /* it asks nothing of the reader, who may read the response all the same */
         bool takes_replies; /* by mail or button: no command lines either */
         bool takes_mail;    /* they come by mail, so they can be in the reader's own words */
         Text reader_id; /* for the command lines; absent: the owner's id where the owner is the reader, else no commands
@@ -152,10 +153,11 @@ typedef struct Wording {
         Text lead;    /* words before it, where there is room for a line; absent: the label says it all */
 } Wording;
 
-/* Only a recipient who is asked to act sees the comment and the contact details. */
 bool wording_asks_to_act(const Facts *facts);
+/* Returns whether the reader sees the comment, the contact details, the account's value and the fields. */
+bool wording_shows_response(const Facts *facts);
 
-/* The value of each name. What a shared channel or a reader who is only informed must not see is absent, so that no
+/* The value of each name. What a shared channel or a reader with partial access must not see is absent, so that no
  * template can say it. */
 void wording_values(const Facts *facts, Arena *arena, Text *ret_values);
 

@@ -18,7 +18,7 @@
         X(TOUCHPOINT, "touchpoint", "what the survey was about: \"installation\"")                      \
         X(ANSWER, "answer", "score and touchpoint: \"2 of 10, after installation\"")                    \
         X(RATING, "rating", "the same with the question: \"Likelihood to recommend: 2 of 10, after installation\"") \
-        X(VALUE, "value", "\"Account value: 240 000 USD\", for recipients who are asked to act")        \
+        X(VALUE, "value", "\"Account value: 240 000 USD\", for recipients who get the comment")         \
         X(COMMENT, "comment", "the customer's own words, at most 140 characters; quoted unless the template quotes them")    \
         X(FLAGGED_FOR, "flagged_for", "\"Flagged for: “rude”, “waited”\", if the comment's words opened the case") \
         X(SEVERITY, "severity", "\"low\", \"normal\", \"high\" or \"critical\"")                        \

@@ -67,6 +67,12 @@ static inline bool is_owner_alert(Message message, RecipientKind why)
         return (message == MESSAGE_ALERT || message == MESSAGE_REOPENED) && why == RECIPIENT_OWNER;
 }
 
+/* An alert to anybody but the owner or their delegate only informs: two people would call otherwise. */
+static inline bool is_alert_copy(Message message, RecipientKind why)
+{
+        return message == MESSAGE_ALERT && why != RECIPIENT_OWNER && why != RECIPIENT_DELEGATE;
+}
+
 typedef struct Rung {
         Delay after;
         const Recipient *tell;

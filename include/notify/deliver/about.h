@@ -50,6 +50,7 @@ struct About {
         Occasion occasion;
         CoverWhy cover;     /* why the delivery has an instead_of */
         bool is_restricted; /* the reader has no access to the case */
+        bool is_full_copy;  /* a copy of the alert, for a person who has full access to the case */
         Text keeper_name; /* whose the follow-up is that the message asks about */
         const AboutCustomer *customer; /* NULL: the message is for staff */
         const AboutList *list; /* NULL: it is none */
@@ -76,6 +77,9 @@ Wording delivery_wording(const Delivery *d, WallTime now, Arena *arena);
 TextList delivery_words(const Delivery *d, Arena *arena); /* rules_words() of its response */
 /* What its template may name: see wording_values(). */
 void delivery_values(const Delivery *d, WallTime now, Arena *arena, Text *ret_values);
+
+bool delivery_requests_action(const Delivery *d); /* see wording_asks_to_act() */
+bool delivery_shows_response(const Delivery *d);  /* see wording_shows_response() */
 
 /* Returns the time from which the message's links count: `at`, unless that is on the wrong side of a change of the
  * reader's address. */
