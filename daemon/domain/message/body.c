@@ -139,6 +139,17 @@ static Text sample(const Body *body, size_t name)
         return type == FIELD_TYPE_FLAG ? TEXT("true") : TEXT("x");
 }
 
+/* A number or a flag stands outside quotation marks, so it leaves a gap if it is empty. */
+static Text missing_value_message(const BodyTrial *t, size_t name)
+{
+        const char *variable = t->names[name];
+        const Text example = sample(t->body, name);
+        if (text_is(example, "x") || mustache_use(t->body->template, name) != MUSTACHE_INSERTED)
+                return arena_textf(t->arena, "the body is not valid JSON when there is no \"%s\"", variable);
+        return arena_textf(t->arena, "\"%s\" can be empty, and the body is then not valid JSON; write {{%s}}{{^%s}}%s{{/%s}}",
+                           variable, variable, variable, text_is(example, "true") ? "false" : "null", variable);
+}
+
 /* With this name alone, or all but it; of severities there is always one, and of states at most one. */
 static bool json_is_good(const BodyTrial *t, size_t name, bool is_alone)
 {
@@ -164,8 +175,9 @@ static bool json_is_good(const BodyTrial *t, size_t name, bool is_alone)
         if (is_state(name))
                 t->reterr->message = arena_textf(t->arena, "the body is not valid JSON when the case is %s", t->names[name]);
         else if (name != NO_NAME && !is_severity(name))
-                t->reterr->message = arena_textf(t->arena, "the body is not valid JSON when there is %s \"%s\"",
-                                                 is_alone ? "only" : "no", t->names[name]);
+                t->reterr->message = is_alone ? arena_textf(t->arena, "the body is not valid JSON when there is only \"%s\"",
+                                                            t->names[name])
+                                              : missing_value_message(t, name);
         return false;
 }
 
@@ -179,13 +191,19 @@ static bool is_used(const Body *body, size_t name)
         return false;
 }
 
+static bool json_is_good_for_each_name(const BodyTrial *t, bool is_alone)
+{
+        for (size_t i = 0; i < BODY_NAMES_MAX; i++)
+                if (!is_always_there(t->body, i) && is_used(t->body, i) && !json_is_good(t, i, is_alone))
+                        return false;
+        return true;
+}
+
+/* One missing value is tried first, because that error can name the variable at fault. */
 static bool json_holds(const BodyTrial *t)
 {
-        bool holds = json_is_good(t, NO_NAME, false);
-        for (size_t i = 0; i < BODY_NAMES_MAX && holds; i++)
-                holds = is_always_there(t->body, i) || !is_used(t->body, i) ||
-                        (json_is_good(t, i, false) && json_is_good(t, i, true));
-        return holds && json_is_good(t, NO_NAME, true);
+        return json_is_good(t, NO_NAME, false) && json_is_good_for_each_name(t, false) &&
+               json_is_good_for_each_name(t, true) && json_is_good(t, NO_NAME, true);
 }
 
 /* Returns their count. */
