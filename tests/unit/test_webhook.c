@@ -250,6 +250,68 @@ static void who_is_only_informed_sees_no_words_of_the_customer_but_a_system_does
         assert_non_null(strstr(own_body(*state, s, EVERYTHING), "Three weeks"));
 }
 
+static DeliverySample *system_sample(Arena *arena)
+{
+        DeliverySample *s = delivery_sample(arena, &WEBHOOK_DRIVER);
+        s->about.reader = NULL;
+        s->delivery.why = RECIPIENT_CHANNEL;
+        s->delivery.recipient = TEXT("channel:crm");
+        return s;
+}
+
+/* Only what is said to a person is missing: their own name and commands, and the request to act. */
+static void a_system_gets_every_variable_that_the_owner_gets(void **state)
+{
+        static const char *const PERSONAL[] = { "reader", "reader_id", "reader_email", "to_owner", "to_act", "how_to_assign" };
+#define NAME_OF_ROW(constant, name, meaning) name,
+        static const char *const NAMES[] = { BODY_ROWS(NAME_OF_ROW) WORDING_ROWS(NAME_OF_ROW) "field_comment" };
+        DeliverySample *samples[] = { delivery_sample(*state, &WEBHOOK_DRIVER), system_sample(*state) };
+        for (size_t i = 0; i < COUNT_OF(samples); i++) {
+                sample_page(samples[i]);
+                sample_text(samples[i], FIELD_EMAIL, TEXT("maria@example.com"));
+                samples[i]->c.measure.value.is_known = true;
+        }
+        for (size_t i = 0; i < COUNT_OF(NAMES); i++) {
+                const char *body = arena_textf(*state, "={{%s}}", NAMES[i]).data;
+                const bool owner_has_it = strlen(own_body(*state, samples[0], body)) > 1;
+                const bool system_has_it = strlen(own_body(*state, samples[1], body)) > 1;
+                if (owner_has_it && !system_has_it && !text_is_one_of(text_from(NAMES[i]), PERSONAL))
+                        fail_msg("{{%s}} is empty for a system", NAMES[i]);
+        }
+}
+
+static void a_body_has_the_whole_comment_and_the_facts_but_a_room_has_neither(void **state)
+{
+        DeliverySample *s = system_sample(*state);
+        sample_text(s, FIELD_COMMENT, TEXT("Three weeks\nfor a part"));
+        assert_string_equal(own_body(*state, s, "{{comment}}|{{words}}|{{facts}}"),
+                            "\u201cThree weeks for a part\u201d|\u201cThree weeks\nfor a part\u201d|"
+                            "Likelihood to recommend: 2 of 10\nPhone: +55 51 5550 0199");
+        sample_page(s);
+        s->channel.is_shared = true;
+        assert_string_equal(own_body(*state, s, "={{comment}}{{words}}{{facts}}{{details}}{{link}}{{reach}}"), "=");
+}
+
+static void a_gateway_to_the_customer_gets_nothing_of_the_response(void **state)
+{
+        DeliverySample *s = delivery_sample(*state, &WEBHOOK_DRIVER);
+        sample_text(s, FIELD_EMAIL, TEXT("maria@example.com"));
+        s->about.customer = &(AboutCustomer){ .reader = s->reader };
+        s->delivery.message = MESSAGE_CUSTOMER_RECEIVED;
+        s->delivery.why = RECIPIENT_CUSTOMER;
+        assert_string_equal(own_body(*state, s, "={{comment}}{{words}}{{facts}}{{details}}{{field_comment}}"), "=");
+}
+
+static void the_link_of_a_system_holds_no_credential(void **state)
+{
+        DeliverySample *s = system_sample(*state);
+        assert_string_equal(own_body(*state, s, "={{link}}"), "=");
+        sample_page(s);
+        assert_string_equal(own_body(*state, s, "{{link}}"), "https://loop.example.com/");
+        s->config.web.user_header = TEXT("X-Forwarded-Email");
+        assert_string_equal(own_body(*state, s, "{{link}}"), "https://loop.example.com/c/12");
+}
+
 static void what_a_customer_wrote_stays_one_line(void **state)
 {
         DeliverySample *s = delivery_sample(*state, &WEBHOOK_DRIVER);
@@ -298,6 +360,10 @@ int main(void)
                 TEST(a_body_of_its_own_names_reader_case_and_customer),
                 TEST(a_room_learns_nothing_of_the_customer_whatever_its_body_names),
                 TEST(who_is_only_informed_sees_no_words_of_the_customer_but_a_system_does),
+                TEST(a_system_gets_every_variable_that_the_owner_gets),
+                TEST(a_body_has_the_whole_comment_and_the_facts_but_a_room_has_neither),
+                TEST(a_gateway_to_the_customer_gets_nothing_of_the_response),
+                TEST(the_link_of_a_system_holds_no_credential),
                 TEST(what_a_customer_wrote_stays_one_line),
                 TEST(only_a_real_trace_context_is_passed_on),
         };

@@ -231,6 +231,17 @@ FactTable layout_values(const Facts *facts, Arena *arena, Text *values)
         return table;
 }
 
+void layout_plain_values(const Facts *facts, Arena *arena, Text *values)
+{
+        Facts layout = *facts;
+        layout.has_full_layout = false;
+        (void)layout_values(&layout, arena, values);
+        layout.has_full_layout = true;
+        (void)layout_values(&layout, arena, values);
+        values[WORDING_WORDS] = layout_expand(arena, values[WORDING_WORDS], outside_lines);
+        values[WORDING_FACTS] = layout_expand(arena, values[WORDING_FACTS], outside_words);
+}
+
 /* Searches only outside quotations, because the quoted survey comment may contain the same words as the customer's
  * later message. */
 static const char *find_outside_quotes(Text text, Text part)

@@ -23,7 +23,7 @@ static void put_case(JsonWriter *w, const Delivery *d, WallTime now, Arena *aren
         case_put_members(w, c, now);
         json_key(w, "owner");
         json_object(w, J_TEXT("id", c->owner), J_TEXT("name", d->about->owner_name));
-        Text link = delivery_link(d, arena);
+        Text link = delivery_is_for_system(d) ? delivery_case_url(d, arena) : delivery_link(d, arena);
         if (link.data)
                 json_field_text(w, "url", link);
         if (d->about->linked && !d->about->channel->is_shared) {
@@ -67,15 +67,6 @@ static const Person *owner_of(const About *about)
         return about->config && !about->c->owner_is_group ? roster_named(&about->config->roster, about->c->owner) : NULL;
 }
 
-/* Without a login in front of the pages, only personal links open a case. */
-static Text case_url(const About *about, Arena *arena)
-{
-        const WebAccess *web = about->config ? &about->config->web : NULL;
-        return web && web->url.data && web->user_header.data
-                       ? arena_textf(arena, TEXT_F "/c/%lld", TEXT_ARG(web->url), (long long)about->c->number)
-                       : TEXT_NONE;
-}
-
 /* ---- as the channel says ---------------------------------------------------------------------------------------- */
 
 static Text time_value(WallTime t, Arena *arena)
@@ -110,7 +101,7 @@ static void case_values_put(const Delivery *d, Arena *arena, Text *values)
         /* A removed row's address is remembered only to recognise the person in settings. */
         const bool has_row = owner && roster_person_last(&d->about->config->roster, owner->id, WALL_NEVER);
         values[BODY_OWNER_EMAIL] = has_row ? owner->email : TEXT_NONE;
-        values[BODY_CASE_URL] = case_url(d->about, arena);
+        values[BODY_CASE_URL] = delivery_case_url(d, arena);
 }
 
 /* Those that the URL may have, too: nothing that a customer wrote. A room learns of no severity, but takes one. */
@@ -162,13 +153,6 @@ static Text field_value(Response *r, Text name, Arena *arena)
         return grapheme_clean(arena, value->type == VALUE_TEXT ? value->text : buffer_text(&b), FIELD_BYTES_MAX);
 }
 
-/* A system may know all fields, a person those that any notification would show them. */
-static bool may_see_fields(const Delivery *d)
-{
-        const About *about = d->about;
-        return about->response && !about->channel->is_shared && (!about->reader || delivery_shows_response(d));
-}
-
 /* A CRM refuses the whole record for an address such as foo@bar or john@gmail.c. */
 static Text customer_email(Response *r, Arena *arena)
 {
@@ -183,7 +167,7 @@ static void customer_values_put(const Delivery *d, const Mustache *template, Are
 {
         const About *about = d->about;
         const FieldTable *fields = about->channel->body.fields;
-        if (!may_see_fields(d))
+        if (!about->response || !delivery_shows_response(d))
                 return;
         values[BODY_CUSTOMER_ID] = about->c ? about->c->customer : TEXT_NONE;
         if (mustache_use(template, BODY_CUSTOMER_EMAIL) != MUSTACHE_UNUSED)
@@ -340,7 +324,7 @@ static void put_sync(JsonWriter *w, const Delivery *d, WallTime now, Arena *aren
         json_object(w, J_TEXT("id", c->owner), J_TEXT("name", owner ? owner->name : c->owner),
                     J_TEXT("email", owner ? owner->email : TEXT_NONE), J_BOOL("is_group", c->owner_is_group));
         case_put_progress(w, c);
-        json_members(w, J_BOOL("erased", case_is_forgotten(c)), J_TEXT("url", case_url(d->about, arena)));
+        json_members(w, J_BOOL("erased", case_is_forgotten(c)), J_TEXT("url", delivery_case_url(d, arena)));
         json_close(w, '}');
         if (d->about->response && !case_is_forgotten(c))
                 put_response(w, d->about->response, delivery_words(d, arena), false);

@@ -291,9 +291,14 @@ static const Zone *zone_of(const About *about)
         return zone && !text_is(zone->name, "UTC") ? zone : NULL;
 }
 
+bool delivery_is_for_system(const Delivery *d)
+{
+        return d->why == RECIPIENT_CHANNEL && channel_is_system(d->about->channel);
+}
+
 static bool is_full_copy(const Delivery *d)
 {
-        return d->about->is_full_copy && !d->about->channel->is_shared;
+        return delivery_is_for_system(d) || (d->about->is_full_copy && !d->about->channel->is_shared);
 }
 
 /* The facts that decide what the reader is asked and shown. */
@@ -555,9 +560,14 @@ Wording delivery_wording(const Delivery *d, WallTime now, Arena *arena)
 
 void delivery_values(const Delivery *d, WallTime now, Arena *arena, Text *ret_values)
 {
-        const Facts facts = d->about->customer ? customer_facts(d, now) : facts_of(d, now, arena);
-        (d->about->customer ? wording_customer_values : wording_values)(&facts, arena, ret_values);
-        (void)layout_values(&facts, arena, ret_values);
+        if (d->about->customer) {
+                const Facts facts = customer_facts(d, now);
+                wording_customer_values(&facts, arena, ret_values);
+                return;
+        }
+        const Facts facts = facts_of(d, now, arena);
+        wording_values(&facts, arena, ret_values);
+        layout_plain_values(&facts, arena, ret_values);
 }
 
 Severity delivery_severity(const Delivery *d)

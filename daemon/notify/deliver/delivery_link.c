@@ -51,6 +51,27 @@ static Text team_link_renew(const Delivery *d, Arena *arena)
         return link_url(&d->about->config->web, &link, arena);
 }
 
+Text delivery_case_url(const Delivery *d, Arena *arena)
+{
+        const WebAccess *web = d->about->config ? &d->about->config->web : NULL;
+        if (!d->about->c || !web || !web->url.data || !web->user_header.data)
+                return TEXT_NONE;
+        return arena_textf(arena, TEXT_F "/c/%lld", TEXT_ARG(web->url), (long long)d->about->c->number);
+}
+
+static Text start_page_url(const About *about, Arena *arena)
+{
+        return about->config && about->config->web.url.data ? arena_join(arena, about->config->web.url, TEXT("/"))
+                                                            : TEXT_NONE;
+}
+
+/* Anybody may read a ticket, so its link must not act as a person. The start page offers staff a link of their own. */
+static Text system_link(const Delivery *d, Arena *arena)
+{
+        const Text case_url = delivery_case_url(d, arena);
+        return case_url.data ? case_url : start_page_url(d->about, arena);
+}
+
 Text delivery_link(const Delivery *d, Arena *arena)
 {
         if (delivery_is_team_link(d))
@@ -61,9 +82,11 @@ Text delivery_link(const Delivery *d, Arena *arena)
         const bool is_review = d->message == MESSAGE_REVIEW; /* a review's page is a list with one entry */
         if (about->customer)
                 return about->customer->url;
-        if (d->message == MESSAGE_TEST && about->config && about->config->web.url.data && !about->channel->is_shared)
+        if (delivery_is_for_system(d))
+                return system_link(d, arena);
+        if (d->message == MESSAGE_TEST && !about->channel->is_shared)
                 /* A test message carries a link too, to reveal whether the service refuses links to this host. */
-                return arena_join(arena, about->config->web.url, TEXT("/"));
+                return start_page_url(about, arena);
         const bool has_own_page = is_review || is_improvement || d->message == MESSAGE_LINK || delivery_is_work_list(d);
         const bool has_target = about->c || about->list || has_own_page;
         if (!has_target || !about->reader || about->channel->is_shared || !about->config)

@@ -20,7 +20,7 @@
         X(HIGH, "high", "")                                                                             \
         X(CRITICAL, "critical", "set if that is the severity")                                          \
         X(ENDS_AT, "ends_at", "the response deadline, for programs: `2026-11-21T07:43:58.123Z`")        \
-        X(LINK, "link", "the recipient's case page")                                                    \
+        X(LINK, "link", "the recipient's case page; for a system, `case_url` or else the sign-in page") \
         X(UNSUBSCRIBE_URL, "unsubscribe_url", "in messages to the customer: where they can stop them")  \
         X(READER_ID, "reader_id", "the recipient's id in people.csv")                                   \
         X(READER_PHONE, "reader_phone", "the recipient's phone number (E.164): `+555155500101`")       \

@@ -20,6 +20,8 @@ Text layout_plain(Arena *arena, Text text);
 /* Completes the result of wording_values(). With the full layout, it sets the variables `words` and `facts` and
  * returns the table of facts. Otherwise it sets `details` and returns an empty table. */
 FactTable layout_values(const Facts *facts, Arena *arena, Text *values);
+/* Like layout_values(), for a custom webhook body: it sets all three variables, as plain text. */
+void layout_plain_values(const Facts *facts, Arena *arena, Text *values);
 /* Returns a table of these rows, together with its rendering as plain text. */
 FactTable layout_table(TableRow *rows, size_t count, const Language *language, Arena *arena);
 

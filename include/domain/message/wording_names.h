@@ -82,8 +82,8 @@
         X(KEPT_COMMAND, "kept_command", "command to run when a commitment is kept")                \
         X(ASSIGN_COMMAND, "assign_command", "command to run to reassign the case")              \
         X(CASE_COMMAND, "case_command", "command to run to see the case") \
-        X(WORDS, "words", "the whole comment with its line breaks, quoted, up to 4,000 characters; only in mail and chat") \
-        X(FACTS, "facts", "a table of scores, value, phone, email and labelled fields; only in mail and chat") \
+        X(WORDS, "words", "the whole comment with its line breaks, quoted, up to 4,000 characters; only in mail, chat and custom webhook bodies") \
+        X(FACTS, "facts", "a table of scores, value, phone, email and labelled fields; only in mail, chat and custom webhook bodies") \
         X(DETAILS, "details", "where there is no table: the email address beside a phone number, other scores and the labelled fields") \
         X(LOST, "lost", "set if the outcome is that the customer is lost") \
         X(QUESTIONED, "questioned", "set if the outcome has to be confirmed or corrected") \

@@ -75,9 +75,10 @@ const char *delivery_type(const Delivery *d);
  */
 Wording delivery_wording(const Delivery *d, WallTime now, Arena *arena);
 TextList delivery_words(const Delivery *d, Arena *arena); /* rules_words() of its response */
-/* What its template may name: see wording_values(). */
+/* What a custom body may name: see wording_values(). */
 void delivery_values(const Delivery *d, WallTime now, Arena *arena, Text *ret_values);
 
+bool delivery_is_for_system(const Delivery *d);   /* to the webhook itself: not to a person on it, or to a room */
 bool delivery_requests_action(const Delivery *d); /* see wording_asks_to_act() */
 bool delivery_shows_response(const Delivery *d);  /* see wording_shows_response() */
 
@@ -109,8 +110,10 @@ bool delivery_opens_incident(const Delivery *d);
 
 /* The reader's page of the case, for fourteen days from when the message was due, so that each try says the same. Absent in
  * a shared room, and without a page. A team channel gets a team link for a case, and no other link. A test links to
- * the start page, which needs no credential. */
+ * the start page, which needs no credential. So does a system, unless there is a delivery_case_url(). */
 Text delivery_link(const Delivery *d, Arena *arena);
+/* The case's page without a credential. Absent without single sign-on, because only personal links then open a case. */
+Text delivery_case_url(const Delivery *d, Arena *arena);
 bool delivery_links_to_team(const Delivery *d); /* a manager's daily summary, if it shows all its entries with their links */
 
 /* What its reader can send without a word of their own: a mail that is written already, or a button of the chat. */

@@ -103,6 +103,12 @@ typedef struct Channel {
         const struct Channel *original; /* of the customers' copy, which shares its limits; else NULL */
 } Channel;
 
+/* Named in a step, it may read the whole response. */
+static inline bool channel_is_system(const Channel *channel)
+{
+        return channel->driver->is_system && !channel->is_shared;
+}
+
 /* Which address of a customer it takes; else the phone number. */
 static inline bool channel_addresses_by_email(const Channel *channel)
 {
