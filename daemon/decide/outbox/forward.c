@@ -1,6 +1,7 @@
 /* forward.c - carries out the decisions of recipient.c. A message that is forwarded becomes a new delivery
  * (guarantee S4). */
 #include "case/delivery_key.h"
+#include "deliver/event_selection.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
 #include "outbox/recipient.h"
@@ -164,7 +165,8 @@ int outbox_follow_case(Txn *tx, const Subject *s, const CaseOutcome *outcome)
                 int r = 0;
                 if (outbox_is_in_flight(tx, row->row))
                         continue;
-                if (delivery_is_to_former_owner(row) || delivery_is_open_help_request(&now.c, row)) {
+                if (delivery_is_to_former_owner(row) || delivery_is_open_help_request(&now.c, row) ||
+                    delivery_opens_ticket(tx->config, row, &now.c)) {
                         const char *reason = recipient_drop_reason(tx, &now.c, row);
                         r = reason ? outbox_drop(tx, row, text_from(reason)) : 0;
                 } else if (outcome->drops_queued && !outlasts_contact(row->message) && !is_of_follow_up(row->message)) {

@@ -3,6 +3,7 @@
 #include "case/delivery_key.h"
 #include "cluster/cluster.h"
 #include "config/team_channel.h"
+#include "deliver/event_selection.h"
 #include "outbox/alert_wait.h"
 #include "outbox/channel_problem.h"
 #include "outbox/lists.h"
@@ -11,6 +12,7 @@
 #include "outbox/state.h"
 #include "outbox/team.h"
 #include "store/outbox.h"
+#include "txn/history.h"
 #include "txn/reassignment.h"
 
 enum {
@@ -142,9 +144,25 @@ static const Channel *best_channel(const Txn *tx, const Queueing *q)
         return next ? next : first;
 }
 
+/* Returns 1 unless the message is for a channel whose option `events` leaves it out. An undone closing plans the alert
+ * again, but must not open a second ticket. */
+static int channel_wants_message(const Txn *tx, const Queueing *q)
+{
+        if (delivery_is_unselected(tx->config, &q->row, q->c))
+                return 0;
+        if (!delivery_opens_ticket(tx->config, &q->row, q->c))
+                return 1;
+        const int had_alert = history_has_alert(tx, q->c, q->row.recipient);
+        return had_alert < 0 ? had_alert : !had_alert;
+}
+
 /* Returns 1 if the message is to be stored for the chosen channel, and 0 if nothing is left to do. */
 static int queue_choose_channel(Txn *tx, Queueing *q)
 {
+        const int is_wanted = channel_wants_message(tx, q);
+        if (is_wanted <= 0)
+                return is_wanted;
+
         q->channel = best_channel(tx, q);
         if (!q->channel) {
                 const int r = undeliverable_message_store(tx, &q->row);

@@ -18,6 +18,7 @@
 #include "case/substitute.h"
 #include "case/work.h"
 #include "config/operators.h"
+#include "deliver/event_selection.h"
 #include "outbox/customer.h"
 #include "outbox/lists.h"
 #include "outbox/obsolete.h"
@@ -77,6 +78,8 @@ const char *recipient_drop_reason(const Txn *tx, const Case *c, const Delivery *
                 return customer_message_is_obsolete(tx, c, row) ? "the case has changed" : NULL;
         if (case_is_forgotten(c) && row->sequence < c->sequence)
                 return "the customer's data was erased";
+        if (delivery_opens_ticket(tx->config, row, c))
+                return NULL;
         if (cover_has_ended(tx, c, row))
                 return "the assignee is back";
         if (row->changes.data)
@@ -696,6 +699,8 @@ static bool is_substitute_copy_not_yet_due(const Txn *tx, const Delivery *row, W
 
 Addressing recipient_address(Txn *tx, const Subject *s, const Delivery *row, WallTime at)
 {
+        if (delivery_is_unselected(tx->config, row, subject_case(s)))
+                return (Addressing){ HANDLING_DROP, TEXT("the channel's events do not include it") };
         if (has_fixed_recipient(tx, row))
                 return (Addressing){ HANDLING_SEND };
 

@@ -1,6 +1,7 @@
 #include "txn/batch.h"
 
 #include "case/delivery_key.h"
+#include "deliver/event_selection.h"
 
 #include <stdlib.h>
 
@@ -86,13 +87,18 @@ static bool is_same_message(const MessageKey *a, const Delivery *b)
                text_equal(a->recipient, b->recipient);
 }
 
+static bool outlasts_change(const Delivery *d)
+{
+        return delivery_outlasts_contact(d) || delivery_opens_ticket(d->about->config, d, d->about->c);
+}
+
 static bool is_withdrawn(const Batch *batch, const Delivery *d)
 {
         for (size_t i = 0; i < batch->result.withdrawal_count && (d->about->c || d->about->list); i++) {
                 const Withdrawal *x = &batch->result.withdrawals[i];
                 if (x->case_number == (d->about->c ? d->about->c->number : 0) && d->row <= x->up_to &&
                     (x->accepted.row > 0 ? is_same_message(&x->accepted, d)
-                                         : x->is_all || !delivery_outlasts_contact(d)))
+                                         : x->is_all || !outlasts_change(d)))
                         return true;
         }
         return false;

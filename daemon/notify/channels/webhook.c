@@ -4,6 +4,7 @@
 #include "config/loader.h"
 #include "deliver/about.h"
 #include "deliver/cloud_event.h"
+#include "deliver/event_selection.h"
 #include "deliver/reply_rule.h"
 #include "deliver/signature.h"
 #include "deliver/transport.h"
@@ -493,6 +494,7 @@ static void webhook_check(Loader *l, Setting *group, Channel *channel)
         if (channel->is_sync && channel->is_shared)
                 setting_error(l, setting_child(group, "sync"), "sync cannot be used with a shared channel, because "
                                                                "it sends customer data");
+        channel_events_read(l, group, channel);
         body_read(l, group, channel);
         max_lengths_read(l, group, &channel->body);
         channel_url_read(l, group, channel);
@@ -526,7 +528,7 @@ static void webhook_warn(const Config *config, const Setting *group, const char 
 
 const ChannelDriver WEBHOOK_DRIVER = {
         .type = "webhook",
-        .options = "url|secret|body|content_type|markup|method|headers|sync|max_length|replies|token|oauth|user|password",
+        .options = "url|secret|body|content_type|markup|method|headers|events|sync|max_length|replies|token|oauth|user|password",
         .check = webhook_check,
         .warn = webhook_warn,
         .refuse = webhook_refuse,

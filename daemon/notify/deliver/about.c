@@ -21,25 +21,23 @@ Delivery *delivery_free(Delivery *d)
 }
 
 /* An alert about a customer who was reached already, and has answered again. */
-static bool is_again(const Delivery *d)
+static bool is_again(const Delivery *d, const Case *c)
 {
-        bool is_reached_before =
-                d->about->c && wall_is_set(d->about->c->first_contact_at) &&
-                d->about->c->first_contact_at.us != d->about->c->contacted_at.us; /* not in this epoch */
+        bool is_reached_before = c && wall_is_set(c->first_contact_at) &&
+                                 c->first_contact_at.us != c->contacted_at.us; /* not in this epoch */
         return d->message == MESSAGE_ALERT && d->epoch > 1 && is_reached_before;
 }
 
 /* A case that was handed over has a new epoch, too, but still the answer that it was opened with. */
-static bool is_reopened(const Delivery *d)
+static bool is_reopened(const Delivery *d, const Case *c)
 {
-        return is_again(d) ||
-               (d->epoch > 1 && d->about->c && wall_before(d->about->c->opened_at, d->about->c->submitted_at));
+        return is_again(d, c) || (d->epoch > 1 && c && wall_before(c->opened_at, c->submitted_at));
 }
 
-static const char *rung_type(const Delivery *d)
+static const char *rung_type(const Delivery *d, const Case *c)
 {
         if (d->message == MESSAGE_ALERT)
-                return is_reopened(d) ? "case.reopened" : "case.opened";
+                return is_reopened(d, c) ? "case.reopened" : "case.opened";
         return d->why == RECIPIENT_OWNER ? "case.reminded" : "case.escalated";
 }
 
@@ -49,18 +47,23 @@ static const char *const LIST_TYPES[LIST_KIND_MAX] = {
         [LIST_OF_REVIEWS] = "reviews", [LIST_OF_SUMMARY] = "cases.summary",
 };
 
-const char *delivery_type(const Delivery *d)
+const char *delivery_type_in(const Delivery *d, const Case *c)
 {
         const Message m = d->message;
         if (m == MESSAGE_COMMITMENT_DUE || m == MESSAGE_UNRESOLVED || m == MESSAGE_OUTCOME_QUESTIONED || m == MESSAGE_UNANSWERED)
                 return delivery_is_to_keeper(d) ? "case.reminded" : "case.escalated";
         if (m == MESSAGE_CHANGED || m == MESSAGE_NO_SECOND_CALL)
-                return d->about->c && d->about->c->state == CASE_CLOSED ? "case.closed" : "case.updated";
+                return c && c->state == CASE_CLOSED ? "case.closed" : "case.updated";
         if (m == MESSAGE_SYNC)
-                return case_is_forgotten(d->about->c) ? "case.forgotten" : "case.changed";
+                return case_is_forgotten(c) ? "case.forgotten" : "case.changed";
         if (m == MESSAGE_LIST)
                 return LIST_TYPES[list_kind(d, NULL)];
-        return message_kind(m)->event_type ?: rung_type(d);
+        return message_kind(m)->event_type ?: rung_type(d, c);
+}
+
+const char *delivery_type(const Delivery *d)
+{
+        return delivery_type_in(d, d->about->c);
 }
 
 /* ---- words ------------------------------------------------------------------------------------------------------ */
@@ -200,7 +203,7 @@ static Message message_of(const Delivery *d)
 {
         if (d->about->channel->is_shared)
                 return d->message == MESSAGE_REOPENED ? MESSAGE_ALERT : d->message;
-        return alert_appointment(d) ? MESSAGE_APPOINTMENT : is_again(d) ? MESSAGE_REOPENED : d->message;
+        return alert_appointment(d) ? MESSAGE_APPOINTMENT : is_again(d, d->about->c) ? MESSAGE_REOPENED : d->message;
 }
 
 static const Mustache *template_of(const Delivery *d)

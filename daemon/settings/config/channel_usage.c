@@ -22,10 +22,15 @@ void load_channel_usage(Loader *l)
         for (Setting *group = NULL; (group = loader_next(l, SECTION_CHANNEL, group));) {
                 Channel *channel = channel_find(l, setting_text(group, "name"));
                 const Channel *customers = l->config->customers.channel;
-                if (channel->is_sync && (channel->person_count > 0 || (customers && customers->original == channel)))
+                const bool reaches_people = channel->person_count > 0 || (customers && customers->original == channel);
+                if (channel->is_sync && reaches_people)
                         setting_error(l, setting_child(group, "sync"),
                                       "a sync channel sends no messages, so it cannot be used in people.csv or "
                                       "customer_messages");
+                if (channel->event_count > 0 && reaches_people)
+                        setting_error(l, setting_child(group, "events"),
+                                      "a channel with events cannot be used in people.csv or customer_messages, "
+                                      "because people would miss messages; define a second channel for the system");
                 if (channel->person_count > 1 && !setting_child(group, "rate_limit")) {
                         channel->rate_messages = channel->driver->rate_messages;
                         channel->rate_window = span_times(SPAN_SECOND, channel->driver->rate_seconds);

@@ -418,6 +418,9 @@ static void channel_check(CrossCheck *c, const Setting *setting, const Rung *run
                 setting_error(l, setting, "tell: channel %s is shared, so it gets only alerts and not \"%s\"; "
                                           "replace shared with team = true to allow that",
                               quoted(l, name), message_text(rung->message));
+        } else if (rung->message != MESSAGE_ALERT && !channel_takes_event(channel, "case.escalated")) {
+                setting_warning(l, setting, "tell: channel %s does not get this step; add \"case.escalated\" to its events",
+                                quoted(l, name));
         }
 }
 

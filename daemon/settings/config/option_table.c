@@ -440,6 +440,8 @@ const Option OPTIONS[] = {
           .sentence = "HTTP method" },
         { "channel.headers", OPTION_GROUP, .only = ONLY_BY_DRIVER, .sentence = "additional HTTP request headers" },
         { "channel.headers.*", OPTION_TEXT_OR_SECRET, .sentence = "value of the named header" },
+        { "channel.events", OPTION_TEXTS, .only = ONLY_BY_DRIVER,
+          .sentence = "the event types that a system is sent, such as case.opened; by default, all" },
         { "channel.sync", OPTION_FLAG, .fallback = "false", .only = ONLY_BY_DRIVER,
           .sentence = "send every change to a case, to keep a CRM up to date" },
         { "channel.max_length", OPTION_GROUP, .only = ONLY_BY_DRIVER,

@@ -47,6 +47,8 @@ int history_colleagues_work_was_sent_to(const Txn *tx, const Case *c, Text reade
 
 /* Has the reader, who is on the staff, a message that was due after `since`? */
 int history_has_message_since(const Txn *tx, const Case *c, Text reader, WallTime since) MUST_CHECK;
+/* Has the reader an alert that was not dropped, from any opening of the case? */
+int history_has_alert(const Txn *tx, const Case *c, Text reader) MUST_CHECK;
 /* Had the customer's server accepted the message that staff wrote in the event `sequence`, before that time? */
 int history_customer_had_message(const Txn *tx, const Case *c, int32_t sequence, WallTime before) MUST_CHECK;
 /* List the reader's messages that were not dropped, or all of those that one event has caused. Both return the count. */

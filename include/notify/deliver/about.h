@@ -70,6 +70,7 @@ struct About {
 /* "case.opened", "case.reminded", "case.escalated", "case.updated", "case.contacted", "case.closed", "case.reopened",
  * "test", "promoter"; of a list "cases.alerts" and so on, or "promoters"; operator messages are "operator". */
 const char *delivery_type(const Delivery *d);
+const char *delivery_type_in(const Delivery *d, const Case *c); /* the same of a stored row, which has no About */
 
 /* Title and body in the reader's zone, by the configuration's template or the built-in one; shy for a shared channel.
  */

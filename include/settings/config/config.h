@@ -69,6 +69,8 @@ typedef struct Channel {
         bool is_bearer;               /* the token is sent in a header */
         Text method, content_type, headers; /* webhook; headers: lines, each ended by CR LF. Absent: as for chats */
         Body body;
+        const Text *events; /* webhook: the types that it is sent; none: all. See deliver/event_selection.h */
+        size_t event_count;
         const ReplyRule *replies; /* webhook: the first of them; NULL: the status decides */
         bool needs_email, needs_phone; /* of each reader */
         const MentionRules *mentions; /* replaces the driver's, for a webhook whose body mentions its reader */
@@ -107,6 +109,11 @@ typedef struct Channel {
 static inline bool channel_is_system(const Channel *channel)
 {
         return channel->driver->is_system && !channel->is_shared;
+}
+
+static inline bool channel_takes_event(const Channel *channel, const char *type)
+{
+        return channel->event_count == 0 || text_is_among(text_from(type), channel->events, channel->event_count);
 }
 
 /* Which address of a customer it takes; else the phone number. */

@@ -23,6 +23,16 @@ int history_has_message_since(const Txn *tx, const Case *c, Text reader, WallTim
         return history_has(&(HistoryQuery){ tx, c, reader, .since = since }, is_recent_message);
 }
 
+static bool is_alert_to_reader(const HistoryQuery *query, const Delivery *row)
+{
+        return is_to_reader(query, row) && row->message == MESSAGE_ALERT;
+}
+
+int history_has_alert(const Txn *tx, const Case *c, Text reader)
+{
+        return history_has(&(HistoryQuery){ tx, c, reader }, is_alert_to_reader);
+}
+
 static bool is_caused_by_event(const HistoryQuery *query, const Delivery *row)
 {
         return row->sequence == query->sequence && text_equal(row->recipient, query->reader);
