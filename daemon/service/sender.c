@@ -10,6 +10,7 @@
 #include "commands/digest.h"
 #include "deliver/link.h"
 #include "deliver/sample.h"
+#include "deliver/sample_alert.h"
 #include "direct_notice.h"
 #include "outbox/channel_problem.h"
 #include "outbox/commands.h"
@@ -238,6 +239,8 @@ const char *sender_test(Sender *s, const Config *config, Text channel_name, Text
                 .sent = buffer_in(memory),
                 .plain = about,
         };
+        if (!of_customers && sample_alert_is_wanted(config, channel, reader))
+                sample_alert_fill(&t->delivery, &t->plain);
         if (!of_customers || !sample_send(s, t, MESSAGE_CUSTOMER_RECEIVED))
                 test_send(s, t);
         return NULL;

@@ -424,7 +424,8 @@ static void body_read(Loader *l, const Setting *group, Channel *channel)
         const Setting *file = setting_get(group, "body"), *type = setting_get(group, "content_type");
         const Channel *other = l->config->channels;
         Body *body = &channel->body;
-        *body = (Body){ .file = setting_text(group, "body"), .fields = &l->config->fields, .is_of_case = channel->is_sync };
+        const bool is_of_case = channel->is_sync || (channel->event_count > 0 && !channel->is_shared); /* a room gets lists */
+        *body = (Body){ .file = setting_text(group, "body"), .fields = &l->config->fields, .is_of_case = is_of_case };
         (void)markup_parse(setting_text(group, "markup"), &body->markup);
         if (type && !body_kind_of(type->text, &body->kind)) {
                 setting_error(l, type,

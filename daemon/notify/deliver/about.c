@@ -198,9 +198,17 @@ static const FollowUp *alert_appointment(const Delivery *d)
         return is_theirs && wall_before(wall_later(d->due_at, sent_at), f->due_at) && wall_before(f->due_at, c->paused_until) ? f : NULL;
 }
 
+/* See deliver/sample_alert.h. */
+static bool is_sample_alert(const Delivery *d)
+{
+        return d->message == MESSAGE_TEST && d->about->c;
+}
+
 /* A room hears of each call in the same words. */
 static Message message_of(const Delivery *d)
 {
+        if (is_sample_alert(d))
+                return MESSAGE_ALERT;
         if (d->about->channel->is_shared)
                 return d->message == MESSAGE_REOPENED ? MESSAGE_ALERT : d->message;
         return alert_appointment(d) ? MESSAGE_APPOINTMENT : is_again(d, d->about->c) ? MESSAGE_REOPENED : d->message;
@@ -538,6 +546,8 @@ Wording delivery_wording(const Delivery *d, WallTime now, Arena *arena)
         if (delivery_is_team_link(d))
                 return team_link_wording(d, facts, arena);
         Wording wording = wording_make(&facts, template_of(d), arena);
+        if (is_sample_alert(d))
+                wording.title = arena_join(arena, TEXT("[TEST] "), wording.title);
         if (entries.count > 0 && facts.has_full_layout) {
                 wording.table = entries;
                 wording.is_list = true;
