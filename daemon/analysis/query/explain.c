@@ -50,11 +50,12 @@ static CaseClock lines_make(const Subject *s, const ClockMoments *m, size_t max,
 {
         CaseClock all = { s->scene.owner, arena_array(arena, ClockLine, max + m->count) };
         WorkSpan *spans = arena_array(arena, WorkSpan, max + 1);
+        const Hours hours = ladder_hours(&s->scene, all.owner);
         WallTime from = minute_of(s->c.submitted_at);
         Span sum = SPAN_ZERO;
         for (size_t i = 0; i < m->count && !all.is_cut; i++) {
                 WallTime until = wall_later(from, minute_of(m->items[i].span.from));
-                size_t count = hours_spans(party_hours(all.owner), party_zone(all.owner), from, until, spans, max + 1);
+                size_t count = hours_spans(&hours, party_zone(all.owner), from, until, spans, max + 1);
                 all.is_cut = count > max;
                 for (size_t j = 0; j < count - all.is_cut; j++, max--) {
                         sum.us += spans[j].closure ? 0 : wall_since(spans[j].until, spans[j].from).us;

@@ -43,7 +43,7 @@ static bool joins_summary(const Txn *tx, const Subject *s, const Delivery *row)
 static int fetched_of_subject(Txn *tx, Delivery *row, Subject *s)
 {
         const Case *c = subject_case(s);
-        WallTime there = recipient_available_at(tx, row, s->policy, tx->now);
+        WallTime there = recipient_available_at(tx, s, row, tx->now);
         const bool is_line = joins_summary(tx, s, row); /* what counts is whether the recipient is away when that leaves */
         const WallTime cover_at = recipient_day_off_cover(tx, s, row, row->recipient, tx->now).at;
         const bool is_early = !is_line && wall_before(tx->now, wall_earlier(there, cover_at));

@@ -44,15 +44,15 @@ int outbox_await_return(Txn *tx, Delivery *row)
 }
 
 /* What has waited longer than it should, during an outage or for its channel, does not come at night for that. */
-WallTime recipient_available_at(const Txn *tx, const Delivery *row, const Policy *policy, WallTime t)
+WallTime recipient_available_at(const Txn *tx, const Subject *s, const Delivery *row, WallTime t)
 {
         const Person *reader = roster_person(&tx->config->roster, row->recipient, tx->now);
         bool is_asked_for = delivery_is_receipt(row) || row->changes.data; /* a change makes no sound */
-        if (!reader || is_asked_for || delivery_is_any_time(row, policy))
+        if (!reader || is_asked_for || delivery_is_any_time(row, s->policy))
                 return t;
 
         /* A message for somebody who stays away is passed on now, and then waits for the substitute's hours. */
-        const WallTime at_work = hours_next_open(&reader->hours, reader->zone, t);
+        const WallTime at_work = ladder_next_at_work(&s->scene, (Party){ reader }, t);
         const AbsenceList absences = session_absences(tx->session);
         const bool stays_away = wall_before(at_work, absence_back_at(absences, reader->id, t));
         return stays_away && delivery_asks_for_work(row) ? t : at_work;

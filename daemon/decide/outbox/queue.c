@@ -224,7 +224,7 @@ static bool will_be_diverted(Txn *tx, const Queueing *q)
         /* A message that is due on the recipient's day off was planned for their delegate's hours. */
         const Person *recipient = txn_recipient(tx, row);
         const bool has_covered_days = recipient && recipient->covered_weekdays != 0;
-        if (has_covered_days && wall_before(at, recipient_available_at(tx, row, after.policy, at)))
+        if (has_covered_days && wall_before(at, recipient_available_at(tx, &after, row, at)))
                 return true;
 
         return recipient_address(tx, &after, row, at).handling != HANDLING_SEND;

@@ -501,7 +501,7 @@ static Addressing forwarding_copies_make(Txn *tx, const Subject *s, const Delive
                         copy->due_at = list_morning(kind, txn_recipient(tx, copy), wall_add(at, SPAN_SECOND));
                 /* A postscript keeps its time, since a silence may hold it. */
                 else if (subject_case(s) && !is_postscript(row->message))
-                        copy->due_at = recipient_available_at(tx, copy, s->policy, at);
+                        copy->due_at = recipient_available_at(tx, s, copy, at);
         }
         return decision;
 }

@@ -24,11 +24,6 @@ void follow_up_add(CaseEvent *event, FollowUp f, Arena *arena)
         event->follow_ups = (FollowUpList){ items, event->follow_ups.count + 1 };
 }
 
-static WallTime in_their_hours(Party party, WallTime t)
-{
-        return hours_next_open(party_hours(party), party_zone(party), t);
-}
-
 /* Returns the assignee, with the working hours of whoever acts for them. A request is addressed to the assignee, and
  * finds the substitute when it leaves; but it must not wait for the working days of somebody who is away. */
 static Party keeper_of(const LadderScene *scene, const Case *c, const FollowUp *f, Arena *arena)
@@ -38,7 +33,7 @@ static Party keeper_of(const LadderScene *scene, const Case *c, const FollowUp *
         if (work.cover != COVER_AWAY || !work.assignee.person)
                 return work.assignee;
         const WallTime back_at = absence_back_at(staff.absences, work.assignee.person->id, scene->now);
-        if (wall_before(back_at, in_their_hours(work.acting, scene->now))) /* The assignee is at work first. */
+        if (wall_before(back_at, ladder_next_at_work(scene, work.acting, scene->now))) /* The assignee is at work first. */
                 return work.assignee;
 
         Person *covered = arena_new_of(arena, Person);
@@ -52,7 +47,7 @@ void follow_up_call(const LadderScene *scene, const Case *c, Text who, WallTime 
 {
         FollowUp f = { .number = c->sequence + 1, .kind = FOLLOW_UP_CALL, .who = who, .due_at = at };
         f.is_appointment = event->kind == EVENT_APPOINTMENT;
-        f.next_at = in_their_hours(keeper_of(scene, c, &f, arena), wall_add(at, CALL_TAKES));
+        f.next_at = ladder_next_at_work(scene, keeper_of(scene, c, &f, arena), wall_add(at, CALL_TAKES));
         for (size_t i = 0; i < c->follow_ups.count; i++) /* it takes the place of the one before */
                 if (c->follow_ups.items[i].kind == FOLLOW_UP_CALL &&
                     (f.is_appointment || !event->keeps_appointment || !c->follow_ups.items[i].is_appointment))
@@ -140,11 +135,11 @@ void follow_up_move(const LadderScene *scene, const FollowUp *f, Party keeper, A
         FollowUp moved = follow_up_reassigned(*f, party_id(keeper));
         theirs.owner = keeper;
         if (f->kind == FOLLOW_UP_CALL)
-                moved.next_at = in_their_hours(keeper, wall_add(wall_later(f->due_at, scene->now), CALL_TAKES));
+                moved.next_at = ladder_next_at_work(scene, keeper, wall_add(wall_later(f->due_at, scene->now), CALL_TAKES));
         else if (f->kind == FOLLOW_UP_COMMITMENT && wall_before(scene->now, f->due_at))
                 moved = overdue_schedule(&theirs, moved);
         else if (overdue_applies(f) && wall_before(scene->now, f->notified_at)) /* The notice had not left yet. */
-                moved.next_at = ladder_delay_from(&theirs, scene->policy->least_notice, in_their_hours(keeper, scene->now));
+                moved.next_at = ladder_delay_from(&theirs, scene->policy->least_notice, ladder_next_at_work(scene, keeper, scene->now));
         StepList tells = ladder_tell_owner(&theirs, follow_up_rules(f)->announcement, arena);
         for (size_t i = 0; i < event->steps.count && event->kind == EVENT_ASSIGN; i++) /* the hand-over lists it */
                 if (is_owner_alert(event->steps.items[i].message, event->steps.items[i].why))
@@ -209,7 +204,7 @@ static WallTime next_limit(const LadderScene *scene, const Case *c, const Follow
 {
         CaseEvent trial = { 0 };
         if (f->kind == FOLLOW_UP_CALL)
-                return in_their_hours(keeper_of(scene, c, f, arena), wall_add(wall_later(f->due_at, scene->now), CALL_TAKES));
+                return ladder_next_at_work(scene, keeper_of(scene, c, f, arena), wall_add(wall_later(f->due_at, scene->now), CALL_TAKES));
         if (f->kind == FOLLOW_UP_OUTCOME || f->kind == FOLLOW_UP_HELP)
                 return hours_add_days(party_hours(scene->owner), party_zone(scene->owner), scene->now, DAYS_UNTIL_OUTCOME);
         if (f->kind == FOLLOW_UP_COMMITMENT && wall_before(scene->now, f->due_at))

@@ -22,17 +22,34 @@ enum {
 
 /* ---- times ------------------------------------------------------------------------------------------------------ */
 
+Hours ladder_hours(const LadderScene *scene UNUSED, Party party)
+{
+        return *party_hours(party);
+}
+
+WallTime ladder_next_at_work(const LadderScene *scene, Party party, WallTime t)
+{
+        const Hours hours = ladder_hours(scene, party);
+        return hours_next_open(&hours, party_zone(party), t);
+}
+
+Span ladder_working_time(const LadderScene *scene, Party party, WallTime from, WallTime until)
+{
+        const Hours hours = ladder_hours(scene, party);
+        return hours_between(&hours, party_zone(party), from, until);
+}
+
 WallTime ladder_delay_from(const LadderScene *scene, Delay delay, WallTime from)
 {
-        const Hours *hours = party_hours(scene->owner);
+        const Hours hours = ladder_hours(scene, scene->owner);
         const Zone *zone = party_zone(scene->owner);
         switch (delay.kind) {
         case DELAY_ELAPSED:
                 return wall_add(from, delay.span);
         case DELAY_WORKING_TIME:
-                return hours_add(hours, zone, from, delay.span);
+                return hours_add(&hours, zone, from, delay.span);
         case DELAY_WORKING_DAYS:
-                return hours_add_days(hours, zone, from, delay.days);
+                return hours_add_days(&hours, zone, from, delay.days);
         case DELAY_WINDOW:
                 return scene->window_ends_at;
         default:
@@ -44,8 +61,22 @@ WallTime ladder_deadline(const LadderScene *scene, WallTime from)
 {
         /* Otherwise one working day from Saturday would end when the owner starts work on Monday. */
         if (scene->policy->window.kind == DELAY_WORKING_DAYS)
-                from = hours_next_open(party_hours(scene->owner), party_zone(scene->owner), from);
+                from = ladder_next_at_work(scene, scene->owner, from);
         return ladder_delay_from(scene, scene->policy->window, from);
+}
+
+WallTime ladder_accountable_at(const LadderScene *scene, WallTime from, bool is_inherited)
+{
+        const Delay first = { DELAY_WORKING_TIME, { MIN_OF(SPAN_HOUR.us, delay_nominal(scene->policy->window).us / 2) } };
+        const Delay needed = is_inherited ? scene->policy->least_notice : first;
+        const Text id = party_id(scene->owner);
+        const WallTime start = ladder_next_at_work(scene, scene->owner, from);
+        const WallTime end = ladder_delay_from(scene, needed, start);
+        const WallTime leaves_at = absence_begins(scene->absences, id, start);
+        if (leaves_at.us > end.us)
+                return end;
+        const WallTime back_at = absence_back_at(scene->absences, id, leaves_at);
+        return back_at.us == WALL_NEVER.us ? back_at : ladder_delay_from(scene, needed, back_at);
 }
 
 static bool is_covered_on_days_off(Message message, RecipientKind why)
@@ -88,7 +119,7 @@ const Person *ladder_day_off_owner(const LadderScene *scene, WallTime deadline)
 /* When the step's recipient is at work, or the delegate who covers their day off. */
 static WallTime attended_time(const LadderScene *scene, const Person *p, const Step *s, WallTime t)
 {
-        const WallTime own = hours_next_open(&p->hours, p->zone, t);
+        const WallTime own = ladder_next_at_work(scene, (Party){ p }, t);
         if (p->covered_weekdays == 0)
                 return own;
         const Delivery d = { .key = delivery_key_unique(), .recipient = p->id, .why = s->why, .message = s->message };
@@ -520,7 +551,7 @@ StepList ladder_hand_over(const LadderScene *scene, const Case *c, Arena *arena)
         LadderScene before = *scene;
         before.owner = roster_party(scene->roster, c->owner, scene->now);
         const StepList notified = party_is_somebody(before.owner) ? ladder_plan(&before, arena) : (StepList){ 0 };
-        const WallTime alert_at = hours_next_open(party_hours(scene->owner), party_zone(scene->owner), scene->now);
+        const WallTime alert_at = ladder_next_at_work(scene, scene->owner, scene->now);
         const WallTime at = wall_later(ladder_delay_from(scene, scene->policy->least_notice, alert_at), c->paused_until);
         StepList list = steps_copy(kept, fresh.count, arena);
         for (size_t i = 0; i < fresh.count && list.count < STEPS_MAX; i++) {
@@ -537,7 +568,7 @@ StepList ladder_hand_over(const LadderScene *scene, const Case *c, Arena *arena)
 WallTime ladder_pause_end(const LadderScene *scene)
 {
         WallTime end = ladder_delay_from(scene, scene->policy->attempt_pause, scene->now);
-        return hours_next_open(party_hours(scene->owner), party_zone(scene->owner), end);
+        return ladder_next_at_work(scene, scene->owner, end);
 }
 
 bool ladder_allows_appointment(const LadderScene *scene, WallTime at)
@@ -592,8 +623,6 @@ StepList ladder_retime(const LadderScene *scene, const Case *c, Arena *arena)
 
 static WallTime step_limit(const LadderScene *scene, const Case *c, const Step *s)
 {
-        const Hours *hours = party_hours(scene->owner);
-        const Zone *zone = party_zone(scene->owner);
         if (step_is_retry_reminder(s))
                 return scene->window_ends_at;
         if (s->rung >= scene->policy->rung_count) /* an update */
@@ -601,10 +630,10 @@ static WallTime step_limit(const LadderScene *scene, const Case *c, const Step *
         const Rung *rung = &scene->policy->ladder[s->rung];
         WallTime t = wall_later(ladder_delay_from(scene, rung->after, scene->submitted_at), scene->now);
         if (s->message == MESSAGE_ALERT && s->occurrence == 0)
-                return c->cover.why == COVER_BUDGET ? hours_next_open(hours, zone, wall_add(t, SPAN_DAY)) : t;
+                return c->cover.why == COVER_BUDGET ? ladder_next_at_work(scene, scene->owner, wall_add(t, SPAN_DAY)) : t;
         const bool may_wait_for_retry = c->attempts > 0 && !step_asks_owner_to_call(s);
         if (step_is_about_the_owner(s) || may_wait_for_retry || t.us == scene->now.us)
-                t = wall_later(t, ladder_delay_from(scene, scene->policy->least_notice, hours_next_open(hours, zone, scene->now)));
+                t = wall_later(t, ladder_delay_from(scene, scene->policy->least_notice, ladder_next_at_work(scene, scene->owner, scene->now)));
         if (s->message == MESSAGE_REMINDER && follow_up_last(c->follow_ups, FOLLOW_UP_CALL))
                 t = wall_later(t, scene->window_ends_at);
         if (s->occurrence > 0 && rung->repeats)
@@ -630,7 +659,7 @@ void ladder_delay_alert(const LadderScene *scene, StepList steps, WallTime until
                                                ? roster_person(scene->roster, s->recipient, scene->now)
                                                : NULL;
                 if (reader)
-                        s->due_at = hours_next_open(&reader->hours, reader->zone, wall_later(s->due_at, until));
+                        s->due_at = ladder_next_at_work(scene, (Party){ reader }, wall_later(s->due_at, until));
         }
 }
 
@@ -773,17 +802,17 @@ StepList ladder_refit(const LadderScene *scene, const Case *c, AlertState alert,
 
 WallTime ladder_early_retry_time(const LadderScene *scene, const Case *c, WallTime tried_at)
 {
-        const Hours *hours = party_hours(scene->owner);
+        const Hours hours = ladder_hours(scene, scene->owner);
         const Zone *zone = party_zone(scene->owner);
         const bool was_retry = wall_is_set(c->retry_at) && !wall_before(tried_at, c->retry_at) &&
                                !text_is(c->last_attempt_result, "bounced");
         if (was_retry || c->appointments > 0 || !wall_before(tried_at, c->window_ends_at))
                 return WALL_NONE;
-        const Span left = hours_between(hours, zone, tried_at, c->window_ends_at);
+        const Span left = hours_between(&hours, zone, tried_at, c->window_ends_at);
         if (left.us < MIN_OF(SPAN_HOUR.us / 2, delay_nominal(scene->policy->window).us / 4))
                 return WALL_NONE;
         const Span wait = { left.us - MIN_OF(left.us / 2, SPAN_HOUR.us) };
-        const WallTime at = hours_next_open(hours, zone, hours_add(hours, zone, tried_at, wait));
+        const WallTime at = hours_next_open(&hours, zone, hours_add(&hours, zone, tried_at, wait));
         return wall_before(at, ladder_pause_end(scene)) ? at : WALL_NONE;
 }
 
@@ -802,7 +831,7 @@ void ladder_add_retry_reminder(const LadderScene *scene, const Case *c, WallTime
 
 static WallTime retry_notice_end(const LadderScene *scene, WallTime starts_at)
 {
-        const WallTime at_work = hours_next_open(party_hours(scene->owner), party_zone(scene->owner), starts_at);
+        const WallTime at_work = ladder_next_at_work(scene, scene->owner, starts_at);
         return ladder_delay_from(scene, scene->policy->least_notice, at_work);
 }
 

@@ -21,7 +21,7 @@ Delay overdue_interval(const Policy *policy, const FollowUp *work)
 
 static WallTime sending_time(const LadderScene *scene, WallTime decided_at)
 {
-        return hours_next_open(party_hours(scene->owner), party_zone(scene->owner), decided_at);
+        return ladder_next_at_work(scene, scene->owner, decided_at);
 }
 
 /* ---- the reminder ------------------------------------------------------------------------------------------------ */
@@ -40,11 +40,11 @@ static FollowUp reminder_schedule(const LadderScene *scene, FollowUp work, WallT
  * deadline the reminder does not follow the contact at once. */
 static WallTime last_working_day_time(const LadderScene *scene, WallTime due_at)
 {
-        const Hours *hours = party_hours(scene->owner);
+        const Hours hours = ladder_hours(scene, scene->owner);
         const Zone *zone = party_zone(scene->owner);
-        const Span left = hours_between(hours, zone, scene->now, wall_later(due_at, scene->now));
+        const Span left = hours_between(&hours, zone, scene->now, wall_later(due_at, scene->now));
         const Span wait = { left.us - MIN_OF(left.us / 2, RESOLUTION_REMINDER_HOURS * SPAN_HOUR.us) };
-        return hours_add(hours, zone, scene->now, wait);
+        return hours_add(&hours, zone, scene->now, wait);
 }
 
 FollowUp overdue_schedule(const LadderScene *scene, FollowUp work)

@@ -35,7 +35,7 @@ int outbox_drop(Txn *tx, Delivery *row, Text why) MUST_CHECK;
 int outbox_postpone(Txn *tx, Delivery *row, WallTime until) MUST_CHECK;
 int outbox_await_return(Txn *tx, Delivery *row) MUST_CHECK; /* of its absent recipient */
 /* The first moment from t on at which this message may come. policy: of its case; NULL: it has none. */
-WallTime recipient_available_at(const Txn *tx, const Delivery *row, const Policy *policy, WallTime t);
+WallTime recipient_available_at(const Txn *tx, const Subject *s, const Delivery *row, WallTime t);
 bool outbox_is_same_host(const Txn *tx, const Delivery *a, const Delivery *b); /* Compares the hosts of their channels. */
 int outbox_list_load(Txn *tx, int64_t number, ListSight *ret) MUST_CHECK;
 /* It is a message by itself again, and due. */

@@ -25,6 +25,11 @@ typedef struct LadderScene {
         bool holds; /* `now` is in doubt: what is overdue by it, alerts aside, keeps its time */
 } LadderScene;
 
+/* The party's working hours, as they count for this case. Nothing that concerns one case asks party_hours() instead. */
+Hours ladder_hours(const LadderScene *scene, Party party);
+WallTime ladder_next_at_work(const LadderScene *scene, Party party, WallTime t); /* t itself, if they are at work then */
+Span ladder_working_time(const LadderScene *scene, Party party, WallTime from, WallTime until);
+
 /* The whole ladder, for a case that opens or opens again. People whom the route informs get the first alert, unless a
  * step names them. */
 StepList ladder_plan(const LadderScene *scene, Arena *arena);
@@ -108,6 +113,9 @@ void ladder_delay_alert(const LadderScene *scene, StepList steps, WallTime until
 WallTime ladder_delay_from(const LadderScene *scene, Delay delay, WallTime from); /* by the owner's hours */
 /* The end of the policy's window if it begins at `from`. Store the result: owner and calendar may change later. */
 WallTime ladder_deadline(const LadderScene *scene, WallTime from);
+/* When the owner, alerted at `from`, has had the case long enough to be accountable for a miss: after least_notice if they
+ * inherited it, else after one working hour or half of a shorter window. Time in which they are away does not count. */
+WallTime ladder_accountable_at(const LadderScene *scene, WallTime from, bool is_inherited);
 
 static inline Staff ladder_staff(const LadderScene *scene)
 {

@@ -66,7 +66,7 @@ static int notes_group(Txn *tx, const Subject *s, bool is_urgent, CaseEvent *eve
                 if (goes_to_team_channel(tx, note->recipient, MESSAGE_NOTE))
                         continue;
                 note->occurrence = OCCURRENCE_GROUPED_NOTE;
-                note->due_at = note_hold_fit_to_hours(tx, s->policy, note, until);
+                note->due_at = note_hold_fit_to_hours(tx, s, note, until);
         }
         return 0;
 }

@@ -35,7 +35,7 @@ int note_hold_find(Txn *tx, int64_t case_number, WallTime *ret)
         return 0;
 }
 
-WallTime note_hold_fit_to_hours(const Txn *tx, const Policy *policy, const Step *note, WallTime until)
+WallTime note_hold_fit_to_hours(const Txn *tx, const Subject *s, const Step *note, WallTime until)
 {
         const Delivery probe = { .key = delivery_key_of_event(1, note->occurrence),
                                  .recipient = note->recipient,
@@ -45,7 +45,7 @@ WallTime note_hold_fit_to_hours(const Txn *tx, const Policy *policy, const Step 
         if (wall_before(tx->now, note->due_at))
                 return note->due_at;
         for (WallTime at = until; wall_before(note->due_at, at); at = wall_sub(at, HOLD_STEP))
-                if (!wall_before(at, recipient_available_at(tx, &probe, policy, at)))
+                if (!wall_before(at, recipient_available_at(tx, s, &probe, at)))
                         return at;
         return note->due_at;
 }

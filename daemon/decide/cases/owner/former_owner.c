@@ -6,10 +6,10 @@
 #include "store/outbox.h"
 #include "transfer_parts.h"
 
-static WallTime next_at_work(const Txn *tx, const Person *p)
+static WallTime next_at_work(const LadderScene *scene, const Person *p)
 {
-        const WallTime start = hours_next_open(&p->hours, p->zone, tx->now);
-        return absence_back_at(session_absences(tx->session), p->id, start);
+        const WallTime start = ladder_next_at_work(scene, (Party){ p }, scene->now);
+        return absence_back_at(scene->absences, p->id, start);
 }
 
 static bool is_paged_first(const Txn *tx, const Person *p)
@@ -20,7 +20,7 @@ static bool is_paged_first(const Txn *tx, const Person *p)
 
 /* Makes the notice wait for its recipient and outlast further events. Returns false if it is not to be sent. A pager
  * gets no such notice, because it would acknowledge whichever incident the case has by then. */
-static bool notice_prepare(const Txn *tx, const Case *c, Step *notice)
+static bool notice_prepare(const Txn *tx, const LadderScene *scene, const Case *c, Step *notice)
 {
         const Person *p = roster_person(&tx->config->roster, notice->recipient, tx->now);
         const bool is_at_work = !absence_at(session_absences(tx->session), p->id, tx->now);
@@ -28,7 +28,7 @@ static bool notice_prepare(const Txn *tx, const Case *c, Step *notice)
                 return true; /* It remains ordinary news, which a contact makes obsolete. */
 
         notice->occurrence = OCCURRENCE_FORMER_OWNER;
-        notice->due_at = next_at_work(tx, p);
+        notice->due_at = next_at_work(scene, p);
         const Delivery probe = { .key = delivery_key_of_event(c->sequence + 1, notice->occurrence),
                                  .recipient = p->id,
                                  .message = MESSAGE_CLAIMED };
@@ -49,7 +49,7 @@ void former_owner_notify(const Txn *tx, const Subject *s, CaseEvent *event)
         if (!text_equal(event->cover.of, event->by))
                 notices = steps_without(notices, event->by);
         for (size_t i = 0; i < notices.count; i++)
-                if (notice_prepare(tx, c, &notices.items[i]))
+                if (notice_prepare(tx, &former, c, &notices.items[i]))
                         steps_append(&event->tells, (StepList){ &notices.items[i], 1 }, tx->arena);
 }
 
@@ -59,10 +59,11 @@ int former_owner_notices_reschedule(Txn *tx)
         const int count = store_former_owner_notices_waiting(tx->store, tx->now, tx->arena, &rows);
         if (count < 0)
                 return count;
+        const LadderScene scene = { .absences = session_absences(tx->session), .now = tx->now };
         for (int i = 0; i < count; i++) {
                 const Delivery *row = &rows[i];
                 const Person *reader = txn_recipient(tx, row);
-                const WallTime at = reader ? next_at_work(tx, reader) : tx->now;
+                const WallTime at = reader ? next_at_work(&scene, reader) : tx->now;
                 if (at.us == row->due_at.us)
                         continue;
                 const int r = store_delivery_reschedule(tx->store, row->row, at);

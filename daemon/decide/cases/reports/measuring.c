@@ -10,13 +10,12 @@
 #include "txn/contact_details.h"
 
 /* Whole seconds. An answer that is read at once asks no calendar. */
-static Span working_time(const Txn *tx, Text owner, WallTime from, WallTime until)
+static Span working_time(const Txn *tx, const Subject *s, Text owner, WallTime from, WallTime until)
 {
         if (wall_since(until, from).us < SPAN_SECOND.us)
                 return SPAN_ZERO;
         const Party party = roster_party(&tx->config->roster, owner, tx->now);
-        const Span span = party_is_somebody(party) ? hours_between(party_hours(party), party_zone(party), from, until)
-                                                   : wall_since(until, from);
+        const Span span = party_is_somebody(party) ? ladder_working_time(&s->scene, party, from, until) : wall_since(until, from);
         return span_times(SPAN_SECOND, span.us / SPAN_SECOND.us);
 }
 
@@ -40,8 +39,9 @@ static void account_measure(const Txn *tx, const Subject *s, CaseEvent *event)
 }
 
 /* Not when the alert is accepted, which would write each case a second time, but with whatever happens next. */
-static int delay_measure(Txn *tx, const Case *c, CaseEvent *event)
+static int delay_measure(Txn *tx, const Subject *s, CaseEvent *event)
 {
+        const Case *c = &s->c;
         AlertState alert = event->alert;
         WallTime told_at = event->told_at, until = case_event_done_at(event);
         int r = event->kind == EVENT_DUE ? 0 : case_alert_state(tx, c, &alert, &told_at);
@@ -51,24 +51,8 @@ static int delay_measure(Txn *tx, const Case *c, CaseEvent *event)
                 until = wall_earlier(until, told_at);
         event->measure.is_told =
                 alert == ALERT_ACCEPTED || event->kind == EVENT_CONTACT || event_kind_is_attempt(event->kind);
-        event->measure.our_delay = working_time(tx, c->owner, c->measure.asked_at, until);
+        event->measure.our_delay = working_time(tx, s, c->owner, c->measure.asked_at, until);
         return 0;
-}
-
-/* When the scene's owner, alerted at `from`, has had the case long enough to be accountable for a miss: after least_notice if
- * they inherited it, else after one working hour or half of a shorter window. Time in which they are away does not count. */
-static WallTime accountable_at(const LadderScene *scene, WallTime from, bool is_inherited)
-{
-        const Delay first = { DELAY_WORKING_TIME, { MIN_OF(SPAN_HOUR.us, delay_nominal(scene->policy->window).us / 2) } };
-        const Delay needed = is_inherited ? scene->policy->least_notice : first;
-        const Text id = party_id(scene->owner);
-        const WallTime start = hours_next_open(party_hours(scene->owner), party_zone(scene->owner), from);
-        const WallTime end = ladder_delay_from(scene, needed, start);
-        const WallTime leaves_at = absence_begins(scene->absences, id, start);
-        if (leaves_at.us > end.us)
-                return end;
-        const WallTime back_at = absence_back_at(scene->absences, id, leaves_at);
-        return back_at.us == WALL_NEVER.us ? back_at : ladder_delay_from(scene, needed, back_at);
 }
 
 static bool lacks_time(const Txn *tx, const Subject *s, Text owner, WallTime from, WallTime until, bool is_inherited)
@@ -76,7 +60,7 @@ static bool lacks_time(const Txn *tx, const Subject *s, Text owner, WallTime fro
         LadderScene theirs = s->scene;
         theirs.policy = s->policy;
         theirs.owner = roster_party(&tx->config->roster, owner, tx->now);
-        return party_is_somebody(theirs.owner) && wall_before(until, accountable_at(&theirs, from, is_inherited));
+        return party_is_somebody(theirs.owner) && wall_before(until, ladder_accountable_at(&theirs, from, is_inherited));
 }
 
 /* It was assumed that the owner is alerted at once. That is checked when it matters: at a miss or a hand-over. */
@@ -113,7 +97,7 @@ static int deadline_measure(Txn *tx, const Subject *s, Text owner, CaseEvent *ev
 
         const bool is_first = c->measure.deadlines.count <= 1 && !wall_is_set(d.since);
         if (event->kind == EVENT_APPOINTMENT || (event->kind == EVENT_CONTACT && !is_first)) {
-                const Span worked = working_time(tx, d.rep, wall_later(d.since, d.asked_at), case_event_done_at(event));
+                const Span worked = working_time(tx, s, d.rep, wall_later(d.since, d.asked_at), case_event_done_at(event));
                 const int64_t delay = is_first ? c->measure.our_delay.us : 0;
                 event->worked = (Real){ (double)MAX_OF(worked.us - delay, INT64_C(0)) / 1e6, true };
         }
@@ -195,20 +179,20 @@ int case_measure(Txn *tx, const Subject *s, CaseEvent *event)
         if (c->state != CASE_NEW && s->response && !c->is_drill && event->kind != EVENT_FORGET)
                 account_measure(tx, s, event);
         if (begins && (event->mode == MODE_LIVE || event->mode == MODE_TOO_OLD))
-                m->our_delay = working_time(tx, owner, event->submitted_at, tx->now);
+                m->our_delay = working_time(tx, s, owner, event->submitted_at, tx->now);
         int r = event->kind == EVENT_UNDO ? 0 : deadline_measure(tx, s, owner, event);
         if (r >= 0)
                 r = resolution_measure(tx, s, event);
         if (r < 0 || begins || !wall_is_set(c->measure.asked_at))
                 return r;
         if (event->kind == EVENT_CONTACT) {
-                Span worked = working_time(tx, c->measure.rep.data ? c->measure.rep : owner, c->measure.asked_at,
+                Span worked = working_time(tx, s, c->measure.rep.data ? c->measure.rep : owner, c->measure.asked_at,
                                            case_event_done_at(event));
                 m->worked = (Real){ (double)worked.us / 1e6, true };
         }
         bool is_unknown = c->mode == MODE_LIVE && c->state == CASE_OPEN && !c->measure.is_told &&
                           !wall_is_set(c->first_contact_at);
-        return is_unknown && event->kind != EVENT_FLAGGED ? delay_measure(tx, c, event) : 0;
+        return is_unknown && event->kind != EVENT_FLAGGED ? delay_measure(tx, s, event) : 0;
 }
 
 int second_score_record(Txn *tx, Response *r)

@@ -116,7 +116,7 @@ static WallTime message_due_time(const Txn *tx, const Subject *s, const Case *ne
         const WallTime at = message == MESSAGE_CUSTOMER_RESOLVED ? wall_later(asked_at, tx->now) : tx->now;
         if (customer_channel_is_email(tx->config) || message == MESSAGE_CUSTOMER_RECEIVED)
                 return at;
-        const WallTime open_at = hours_next_open(party_hours(s->scene.owner), party_zone(s->scene.owner), at);
+        const WallTime open_at = ladder_next_at_work(&s->scene, s->scene.owner, at);
         const FollowUp *former = follow_up_appointment(s->c.follow_ups, tx->now);
         const FollowUp *coming = follow_up_appointment(next->follow_ups, tx->now);
         const bool is_urgent =

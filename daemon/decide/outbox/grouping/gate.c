@@ -228,7 +228,7 @@ static int gate_ask(Txn *tx, GateRow *gate, Subject *s, const Case *c, Delivery 
                 at = wall_later(at, (WallTime){ last.first->due_at.us + 1000 });
                 gathers = false;
         }
-        WallTime there = recipient_available_at(tx, row, s->policy, at);
+        WallTime there = recipient_available_at(tx, s, row, at);
         r = gathers ? list_hurry(tx, last.first, there) : list_begin(tx, gate, row, at, there);
         if (gathers && last.is_given_up && is_owner_alert(row->message, row->why))
                 txn_wake_case(tx, row->case_number);

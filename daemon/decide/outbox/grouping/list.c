@@ -66,7 +66,7 @@ static int head_entry_prepare(Txn *tx, const Delivery *list, Arena *memory, List
         if (r != 0)
                 return r;
 
-        head->there_at = wall_earlier(head->there_at, recipient_available_at(tx, row, s.policy, tx->now));
+        head->there_at = wall_earlier(head->there_at, recipient_available_at(tx, &s, row, tx->now));
         if (list->obstacle == OBSTACLE_CONTENT)
                 carried.obstacle = OBSTACLE_CONTENT;
         head->shown[index] = outbox_prepare(tx, &s, subject_case(&s), &carried);

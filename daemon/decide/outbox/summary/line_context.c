@@ -54,22 +54,22 @@ static Text former_assignee(const Subject *s, const Miss *miss)
         return wall_before(miss->due_at, notice_ends_at) ? predecessor : TEXT_NONE;
 }
 
-static bool person_works_on_day(const Person *p, int64_t day)
+static bool person_works_on_day(const Subject *s, const Person *p, int64_t day)
 {
-        const WallTime starts_at = hours_next_open(&p->hours, p->zone, zone_day_begins(p->zone, day));
+        const WallTime starts_at = ladder_next_at_work(&s->scene, (Party){ p }, zone_day_begins(p->zone, day));
         return wall_before(starts_at, zone_day_begins(p->zone, day + 1));
 }
 
 /* A day that the reader has off too, such as a Saturday, needs no explanation. Readers without working hours are taken
  * to work Monday to Friday. */
-static bool is_due_on_day_off(const Miss *miss, const Person *reader)
+static bool is_due_on_day_off(const Subject *s, const Miss *miss, const Person *reader)
 {
         const int64_t day = zone_day(miss->assignee->zone, miss->due_at);
-        if (person_works_on_day(miss->assignee, day))
+        if (person_works_on_day(s, miss->assignee, day))
                 return false;
         if (reader->hours.is_always)
                 return zone_local(miss->assignee->zone, miss->due_at).weekday < SATURDAY;
-        return person_works_on_day(reader, day);
+        return person_works_on_day(s, reader, day);
 }
 
 static MissContext miss_explain(const Txn *tx, const Subject *s, const Miss *miss, const Person *reader)
@@ -84,7 +84,7 @@ static MissContext miss_explain(const Txn *tx, const Subject *s, const Miss *mis
                 return (MissContext){ MISS_UNEXPLAINED };
         if (wall_before(miss->due_at, absence_back_at(s->scene.absences, miss->assignee->id, miss->due_at)))
                 return (MissContext){ MISS_AWAY };
-        return (MissContext){ is_due_on_day_off(miss, reader) ? MISS_DAY_OFF : MISS_UNEXPLAINED };
+        return (MissContext){ is_due_on_day_off(s, miss, reader) ? MISS_DAY_OFF : MISS_UNEXPLAINED };
 }
 
 /* Returns the time that the case's line names: the deadline, or the appointment that has met it. */
@@ -139,7 +139,7 @@ static bool assignee_lacks_working_time(const Subject *s, const Miss *miss, Wall
         const WallTime asked_at = work_asked_at(&s->c, miss);
         if (!wall_is_set(asked_at))
                 return false;
-        const WallTime starts_at = hours_next_open(&miss->assignee->hours, miss->assignee->zone, asked_at);
+        const WallTime starts_at = ladder_next_at_work(&s->scene, (Party){ miss->assignee }, asked_at);
         if (!wall_before(starts_at, now))
                 return true;
 
