@@ -14,6 +14,7 @@ enum {
         WEEK = 7 * DAY,
         WATCHED = 4 * WEEK,
         CLOSURES = 6,
+        SHIFTS = 4,
         CASES = 1000000,
         CASES_A_WATCH = 1000
 };
@@ -84,7 +85,7 @@ static void start_draw(void)
                         watch.start = start + (days - 6) * DAY;
 }
 
-static void minutes_tick(const Closure *closures)
+static void minutes_tick(const Closure *closures, IntervalList extra)
 {
         int64_t offset = 0;
         for (int m = 0; m < WATCHED; m++) {
@@ -93,8 +94,14 @@ static void minutes_tick(const Closure *closures)
                 bool is_closed = false, is_duty = watch.is_duty[in_week(shown)];
                 for (int i = 0; i < CLOSURES; i++)
                         is_closed |= closures[i].from.us <= instant(m).us && instant(m).us < closures[i].until.us;
+                bool is_extra = false;
+                for (size_t i = 0; i < extra.count; i++) {
+                        is_extra |= extra.items[i].from.us <= instant(m).us && instant(m).us < extra.items[i].until.us;
+                        if (extra.items[i].from.us == instant(m).us)
+                                watch.has_work[(watch.start + m + offset) / DAY - watch.shown[0] / DAY + 1] = true;
+                }
                 watch.open[watch.worked[m]] = m;
-                watch.worked[m + 1] = watch.worked[m] + (is_duty && !is_closed);
+                watch.worked[m + 1] = watch.worked[m] + ((is_duty && !is_closed) || is_extra);
                 watch.has_work[day_of(shown)] |= is_duty && !is_closed;
                 watch.has_closure[day_of(shown)] |= is_duty && is_closed;
         }
@@ -164,7 +171,14 @@ static int zone_try(const char *path, const struct stat *info UNUSED, int kind, 
                 int from = draw(2 * WEEK);
                 closures[i] = (Closure){ instant(from), instant(from + draw(i % 2 ? 3 * DAY : 200)) };
         }
-        minutes_tick(closures);
+        Interval shifts[SHIFTS];
+        hours.extra = (IntervalList){ shifts, (size_t)draw(2) * SHIFTS };
+        for (int i = 0, at = DAY; i < SHIFTS; i++) {
+                int from = at + 1 + draw(3 * DAY);
+                at = from + 1 + draw(i % 2 ? 2 * DAY : 600);
+                shifts[i] = (Interval){ instant(from), instant(at) };
+        }
+        minutes_tick(closures, hours.extra);
         hours.closures = closures;
         hours.closure_count = closures_sort(closures, CLOSURES);
         for (int i = 0; i < CASES_A_WATCH; i++) {

@@ -162,7 +162,7 @@ static WorkSpan walk_cut(OpenWalk *w, WallTime from, WallTime until)
         return (WorkSpan){ from, wall_earlier(until, is_open ? c->from : c->until), is_open ? NULL : c };
 }
 
-static bool walk_next(OpenWalk *w)
+static bool walk_next_of_week(OpenWalk *w)
 {
         for (; w->day <= w->last_day; w->day++, w->span = 0)
                 for (const DaySpan *span; (span = span_of(w->hours, w->day, w->span)); w->span++) {
@@ -174,6 +174,24 @@ static bool walk_next(OpenWalk *w)
                         }
                 }
         return false;
+}
+
+/* The week's walk finds its piece again, or what is left of it, after extra hours have been put before it. */
+static bool walk_next(OpenWalk *w)
+{
+        const IntervalList extra = w->hours->extra;
+        const WallTime start = w->found.until;
+        const bool has_piece = walk_next_of_week(w);
+        const size_t next = FIRST_INDEX(extra.count, i, wall_before(start, extra.items[i].until));
+        if (next == extra.count)
+                return has_piece;
+
+        const WallTime from = wall_later(start, extra.items[next].from);
+        if (has_piece && wall_before(w->found.from, from))
+                w->found.until = wall_earlier(w->found.until, from);
+        else
+                w->found = (WorkSpan){ from, extra.items[next].until, NULL };
+        return true;
 }
 
 static bool walk_next_open(OpenWalk *w)
@@ -259,17 +277,30 @@ static int64_t scheduled_between(const Hours *hours, const Zone *zone, WallTime 
         return sum;
 }
 
-Span hours_between(const Hours *hours, const Zone *zone, WallTime from, WallTime until)
+/* Without the extra hours. */
+static Span week_between(const Hours *hours, const Zone *zone, WallTime from, WallTime until)
 {
-        until = wall_earlier(wall_later(from, until), horizon_of(from));
-        if (is_never_closed(hours))
-                return wall_since(until, from);
         Span sum = { scheduled_between(hours, zone, from, until) };
         const Closure *closures = hours->closures;
         for (size_t c = FIRST_INDEX(hours->closure_count, i, wall_before(from, closures[i].until));
              c < hours->closure_count && wall_before(closures[c].from, until); c++)
                 sum.us -= scheduled_between(hours, zone, wall_later(from, closures[c].from),
                                             wall_earlier(until, closures[c].until));
+        return sum;
+}
+
+Span hours_between(const Hours *hours, const Zone *zone, WallTime from, WallTime until)
+{
+        until = wall_earlier(wall_later(from, until), horizon_of(from));
+        if (is_never_closed(hours))
+                return wall_since(until, from);
+        Span sum = week_between(hours, zone, from, until);
+        for (size_t i = 0; i < hours->extra.count; i++) {
+                const WallTime start = wall_later(from, hours->extra.items[i].from);
+                const WallTime end = wall_earlier(until, hours->extra.items[i].until);
+                if (wall_before(start, end))
+                        sum.us += wall_since(end, start).us - week_between(hours, zone, start, end).us;
+        }
         return sum;
 }
 
@@ -284,11 +315,14 @@ size_t hours_spans(const Hours *hours, const Zone *zone, WallTime from, WallTime
 
 static bool is_working_day(const Hours *hours, const Zone *zone, int64_t day)
 {
+        for (size_t i = 0; i < hours->extra.count; i++)
+                if (zone_day(zone, hours->extra.items[i].from) == day)
+                        return true;
         if (!span_of(hours, day, 0) || hours->closure_count == 0)
                 return span_of(hours, day, 0) != NULL;
         OpenWalk w = walk_from(hours, zone, zone_day_begins(zone, day));
         bool is_closed = false;
-        for (w.day = w.last_day = day; walk_next(&w); is_closed = true)
+        for (w.day = w.last_day = day; walk_next_of_week(&w); is_closed = true)
                 if (!w.found.closure)
                         return true;
         return !is_closed;

@@ -47,6 +47,15 @@ typedef struct Closure {
 /* Puts them in order and cuts what overlaps off the later one. Returns how many are left. */
 size_t closures_sort(Closure *closures, size_t count);
 
+typedef struct Interval {
+        WallTime from, until; /* half-open */
+} Interval;
+
+typedef struct IntervalList {
+        const Interval *items; /* in order, not touching */
+        size_t count;
+} IntervalList;
+
 /* A week of working hours. On days with a change of the clock, a span reaches from the instant of its start to the
  * instant of its end, however long that takes: Su 01:00-04:00 is two hours in spring and four in autumn.
  * is_always: at any time (nothing was written). Otherwise at least one span. */
@@ -56,6 +65,7 @@ typedef struct Hours {
         DaySpan spans[7][HOURS_SPANS_MAX]; /* in order, not touching */
         const Closure *closures;           /* as closures_sort() leaves them */
         size_t closure_count;
+        IntervalList extra; /* open as well, whatever the week and the closures say */
         int64_t mark; /* above 0, and another one when the holidays or the rules of the zone are others */
 } Hours;
 
@@ -77,7 +87,8 @@ static inline bool hours_is_open(const Hours *hours, const Zone *zone, WallTime 
 WallTime hours_add(const Hours *hours, const Zone *zone, WallTime t, Span work);
 
 /* The same local time of day, `days` working days later, then the first open instant from there on. A working day is
- * one with a span that is not all closed. From a time that is not in a working day, counting starts at that day's end.
+ * one with a span that is not all closed, or on which extra hours begin. From a time that is not in a working day,
+ * counting starts at that day's end.
  * Friday 16:00 + 1 = Monday 16:00; Saturday 11:00 + 1 (Mo-Fr) = Monday at opening ... + 2 = Tuesday at opening. */
 WallTime hours_add_days(const Hours *hours, const Zone *zone, WallTime t, int days);
 
