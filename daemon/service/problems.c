@@ -319,6 +319,24 @@ static void holiday_problems_add(const Config *config, Problems *list)
         }
 }
 
+static void rota_problems_add(const Config *config, Problems *list)
+{
+        const WallTime now = clock_wall(), soon = wall_add(now, span_times(SPAN_DAY, 7));
+        for (const DutyPlan *plan = config->duty_plans; plan < config->duty_plans + config->duty_plan_count; plan++) {
+                const DutyPlan *first = config->duty_plans; /* Several units may share a rota. */
+                while (!text_equal(first->rota, plan->rota))
+                        first++;
+                if (!plan->rota.data || first != plan || wall_before(soon, plan->ends_at))
+                        continue;
+                const Text detail = arena_textf(list->arena, "%s has %s", plan->rota.data,
+                                                wall_before(now, plan->ends_at) ? "no shifts beyond the next 7 days"
+                                                                                : "no future shifts");
+                HealthProblem *p = problems_add(list, NOTICE_ROTA_ENDS, "the configuration", detail, WALL_NONE);
+                p->kind = "entry";
+                p->subject = plan->rota;
+        }
+}
+
 static void maintenance_problems_add(const Service *s, Problems *list)
 {
         const Text backup = backup_trouble(&s->maintenance);
@@ -410,6 +428,7 @@ Problems service_problems(const Service *s, Arena *arena)
         roster_problems_add(s->config, &list);
         vacancy_hints_add(s->config, &list);
         holiday_problems_add(s->config, &list);
+        rota_problems_add(s->config, &list);
         maintenance_problems_add(s, &list);
         audit_watch_add_problems(&s->audit, &list);
         problems_add_stored(&list);

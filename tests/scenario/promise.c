@@ -184,6 +184,18 @@ static bool has_appointment_after_absence(const Case *c, const Staff *staff)
         return follow_up_appointment(c->follow_ups, (WallTime){ back.us - 1 });
 }
 
+/* The owner is on duty before the call is due, and not absent then. */
+static bool has_shift_to_come(const Case *c, const Staff *staff)
+{
+        for (size_t i = 0; i < c->shift.count; i++) {
+                const Interval *time = &c->shift.items[i];
+                const WallTime from = absence_ends(staff->absences, c->owner, wall_later(time->from, staff->now));
+                if (wall_before(from, wall_earlier(time->until, case_call_by(c))))
+                        return true;
+        }
+        return false;
+}
+
 /* S3: an owner, and a next time. L1: nothing stays due. */
 static void promise_ladder(World *w, const Case *c)
 {
@@ -193,7 +205,8 @@ static void promise_ladder(World *w, const Case *c)
         const Staff staff = query_staff(w->stage.session, w->stage.now);
         const Party owner = roster_party(staff.roster, c->owner, w->stage.now);
         if (climbs && !w->in_doubt && w->stage.wake_at.us > w->stage.now.us && staff_is_away(&staff, owner) &&
-            !has_appointment_after_absence(c, &staff) && party_is_somebody(staff_stand_in(&staff, owner, TEXT_NONE, w->arena).party))
+            !has_appointment_after_absence(c, &staff) && !has_shift_to_come(c, &staff) &&
+            party_is_somebody(staff_stand_in(&staff, owner, TEXT_NONE, w->arena).party))
                 fail(w, "S3: case %lld is with " TEXT_F ", who is away", (long long)c->number, TEXT_ARG(c->owner));
         if (climbs && !wall_is_set(c->due_at) && !c->is_held)
                 fail(w, "S3: case %lld is open and waits for nothing", (long long)c->number);
@@ -485,6 +498,16 @@ void forecast_check(World *w)
         foreseen.has_forecast = false;
 }
 
+/* Hours of duty count only for the case that has the shift. A group's members who got its alert in that shift also
+ * learn in it that one of them has taken the case. */
+static bool reader_is_at_work(const World *w, const Delivery *d)
+{
+        Hours hours = delivery_reader_hours(d, w->stage.now);
+        if (d->message == MESSAGE_CLAIMED && d->about->c && !delivery_is_to_former_owner(d))
+                hours.extra = d->about->c->shift;
+        return hours_is_open(&hours, d->about->reader->zone, w->stage.now);
+}
+
 /* It comes at night only with something that may. */
 static void promise_list(World *w, const Delivery *d)
 {
@@ -494,6 +517,7 @@ static void promise_list(World *w, const Delivery *d)
         for (size_t i = 0; i < list->shown_count; i++) {
                 promise_message(w, list->shown[i]);
                 may_come |= delivery_is_any_time(list->shown[i], list->shown[i]->about->policy);
+                may_come |= list->shown[i]->about->reader && reader_is_at_work(w, list->shown[i]);
         }
         if (!may_come)
                 fail(w, "manners: " TEXT_F " gets a list outside their hours", TEXT_ARG(d->recipient));
@@ -566,8 +590,7 @@ void promise_message(World *w, const Delivery *d)
         any_time |= (d->message == MESSAGE_REOPENED || (d->message == MESSAGE_NOTE && d->occurrence > 0)) &&
                     d->about->policy->ladder[0].any_time; /* the customer has spoken */
         any_time |= d->list > 0; /* see promise_list() */
-        if (d->about->reader && !any_time &&
-            !hours_is_open(&d->about->reader->hours, d->about->reader->zone, w->stage.now))
+        if (d->about->reader && !any_time && !reader_is_at_work(w, d))
                 fail(w, "manners: " TEXT_F " is told %s outside their hours", TEXT_ARG(d->recipient),
                      message_text(d->message));
         if (d->about->channel->is_shared && !is_news && d->message != MESSAGE_ALERT && d->message != MESSAGE_CLAIMED &&

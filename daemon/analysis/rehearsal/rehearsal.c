@@ -56,8 +56,10 @@ static void call_plan(Rehearsal *r, const Case *c, const Delivery *d, const Pers
 {
         const uint64_t luck = luck_of(c, d);
         const Span after = { (int64_t)(luck / 100 % (uint64_t)(r->reaction.within.us + 1)) };
+        const DutyShift shift = case_shift(c, &session_config(r->stage.session)->roster, r->stage.now);
+        const Hours hours = shift_hours(&shift, (Party){ .person = reader });
         if ((int64_t)(luck % 100) < r->reaction.percent)
-                heap_push(&r->calls, &(PlannedCall){ hours_add(&reader->hours, reader->zone, r->stage.now, after),
+                heap_push(&r->calls, &(PlannedCall){ hours_add(&hours, reader->zone, r->stage.now, after),
                                                      c->number, reader, d->epoch });
 }
 
@@ -207,8 +209,9 @@ static WallTime message_count(void *userdata, const Delivery *d)
                 return now;
         if (batch_withdraws(r->stage.last, d)) /* the daemon does not send it either */
                 return now;
+        const Hours hours = delivery_reader_hours(d, now);
         burden_add(r, reader,
-                   (Burden){ .messages = 1, .off_hours = !hours_is_open(&reader->hours, reader->zone, now) });
+                   (Burden){ .messages = 1, .off_hours = !hours_is_open(&hours, reader->zone, now) });
         r->hours[zone_local(reader->zone, now).hour]++;
         if (d->about->list && r->error == 0)
                 r->error = entries_count(r, d);

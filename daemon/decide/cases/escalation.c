@@ -88,7 +88,9 @@ static bool can_take_over(Txn *tx, const Subject *s, Party next)
         if (text_equal(party_id(next), s->c.owner))
                 return false;
         const WallTime deadline = case_call_by(&s->c);
-        if (party_works_before(s->scene.owner, tx->now, deadline) && !party_works_before(next, tx->now, deadline))
+        const bool owner_works = party_works_before(s->scene.owner, tx->now, deadline) ||
+                                 ladder_working_time(&s->scene, s->scene.owner, tx->now, deadline).us > 0;
+        if (owner_works && !party_works_before(next, tx->now, deadline))
                 return false;
         return staff_is_free(&staff, next) && !owner_is_gone(tx, party_id(next));
 }

@@ -99,7 +99,7 @@ int opening_plan(Txn *tx, CaseOpening *o)
         Subject *s = &o->subject;
         CaseEvent *event = &o->event;
 
-        subject_scene(tx, s, o->transfer.to);
+        transfer_scene(tx, s, &o->transfer);
         s->scene.inform = o->routed.inform;
         s->scene.inform_count = o->routed.inform_count;
         event->window_ends_at = ladder_deadline(&s->scene, event->submitted_at);

@@ -274,9 +274,19 @@ static void ladder_stop(CaseWork *w)
         questions_drop(w);
 }
 
+/* A member who takes a case of their group has the group's shift. */
+static bool shift_stays(const Case *c, const CaseEvent *e)
+{
+        if (e->shift.count > 0)
+                return false;
+        return text_equal(c->owner, e->owner) || (c->owner_is_group && e->kind != EVENT_ASSIGN);
+}
+
 static void owner_change(CaseWork *w)
 {
         if (w->event->owner.data) {
+                if (!shift_stays(w->c, w->event))
+                        w->next.shift = w->event->shift;
                 w->next.owner = w->event->owner;
                 if (!text_equal(w->c->owner, w->event->owner))
                         w->next.cover = w->event->cover;
@@ -755,6 +765,7 @@ static void verb_back(CaseWork *w)
         n.policy_version = c->policy_version;
         n.opened_at = c->opened_at;
         n.cover = c->cover;
+        n.shift = c->shift;
         n.sequence = w->next.sequence;
         n.epoch = c->epoch + (n.state == CASE_OPEN); /* its messages are new ones */
         n.level = MAX_OF(n.level, c->level);
@@ -1045,7 +1056,9 @@ static const char *const outcome_texts[OUTCOME_MAX] = {
 DEFINE_TEXT(Outcome, outcome)
 DEFINE_PARSE(Outcome, outcome)
 
-static const char *const cover_why_texts[COVER_WHY_MAX] = { "none", "away", "left", "budget", "back", "day-off", "unreachable" };
+static const char *const cover_why_texts[COVER_WHY_MAX] = {
+        "none", "away", "left", "budget", "back", "day-off", "unreachable", "duty",
+};
 DEFINE_TEXT(CoverWhy, cover_why)
 
 const FollowUp *follow_up_find(FollowUpList list, int32_t number)

@@ -22,9 +22,9 @@ enum {
 
 /* ---- times ------------------------------------------------------------------------------------------------------ */
 
-Hours ladder_hours(const LadderScene *scene UNUSED, Party party)
+Hours ladder_hours(const LadderScene *scene, Party party)
 {
-        return *party_hours(party);
+        return shift_hours(shift_is_held_by(&scene->new_shift, party) ? &scene->new_shift : &scene->shift, party);
 }
 
 WallTime ladder_next_at_work(const LadderScene *scene, Party party, WallTime t)

@@ -1,5 +1,7 @@
 #include "case/substitute.h"
 
+#include "case/shift.h"
+
 static CoverWhy absence_or_departure(const Staff *staff, Party party, Covering covering)
 {
         if (!party_is_somebody(party))
@@ -28,6 +30,10 @@ Substitute substitute_find(const Staff *staff, Party party, Covering covering, T
 
 bool case_waits_for_absent_owner(const Case *c, AbsenceList absences, WallTime at)
 {
+        if (c->state == CASE_OPEN && absence_at(absences, c->owner, at) &&
+            case_shift_follows_absence(c, absences, at, case_call_by(c)))
+                return true;
+
         const FollowUp *appointment = c->state == CASE_OPEN ? follow_up_appointment(c->follow_ups, at) : NULL;
         if (!appointment || !absence_at(absences, c->owner, at))
                 return false;

@@ -1,6 +1,7 @@
 #include "case/work.h"
 
 #include "case/call_progress.h"
+#include "case/shift.h"
 
 /* ---- What is it? ------------------------------------------------------------------------------------------------- */
 
@@ -93,6 +94,9 @@ static Substitute work_substitute(const Case *c, const Work *work, const Staff *
 {
         const WorkRules *rules = work_rules(work->kind);
         if (work_waits_for_assignee(work, staff))
+                return (Substitute){ COVER_NONE };
+        const bool is_owners = text_equal(party_id(work->assignee), c->owner);
+        if (is_owners && case_shift_follows_absence(c, staff->absences, staff->now, work->due_at))
                 return (Substitute){ COVER_NONE };
 
         const Covering covering = rules->is_covered_on_day_off ? COVERING_REQUESTS : COVERING_CURRENT_WORK;

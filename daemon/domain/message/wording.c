@@ -259,17 +259,19 @@ Text wording_cover(Arena *arena, const Roster *roster, const Person *reader, Cov
                 [COVER_BUDGET] = PHRASE("You're helping out because %who% has had a lot of cases this week."),
                 [COVER_BACK] = PHRASE("This case is back with you. %who% covered it while you were away."),
                 [COVER_UNREACHABLE] = PHRASE("You're receiving this because we can't deliver messages to %who%."),
+                [COVER_DUTY] = PHRASE("You're on duty, and %who% isn't at work in time to call."),
         };
         if (cover.why == COVER_NONE || !reader)
                 return TEXT_NONE;
         const Person *other = roster_party_or_leaver(roster, cover.of, now).person;
         const Text who = other ? party_name((Party){ other }) : person_label(roster, cover.of, arena);
         Text name = grapheme_isolate(arena, grapheme_excerpt(arena, who, 40));
-        return phrase_with(arena, language_find(reader->language),
-                           text_equal(cover.of, reader->id)
-                                   ? PHRASE("We held this until the morning because you've had a lot of cases this week.")
-                                   : words[cover.why],
-                           { "who", name });
+        const char *sentence = words[cover.why];
+        if (text_equal(cover.of, reader->id) && cover.why == COVER_DUTY)
+                sentence = PHRASE("You weren't at work in time to call, so a colleague on duty took over.");
+        else if (text_equal(cover.of, reader->id))
+                sentence = PHRASE("We held this until the morning because you've had a lot of cases this week.");
+        return phrase_with(arena, language_find(reader->language), sentence, { "who", name });
 }
 
 /* Below the words of whatever template: the entries of a list, and why it has waited. */

@@ -20,6 +20,39 @@ static void texts_write(JsonWriter *w, const char *key, const Text *texts, size_
         json_close(w, ']');
 }
 
+static void on_duty_write(JsonWriter *w, const OnDuty *on_duty)
+{
+        json_open(w, '{');
+        json_field_text(w, "id", party_id(on_duty->party));
+        json_field_open(w, "shifts", '[');
+        for (size_t i = 0; i < on_duty->shift.count; i++) {
+                const Interval *time = &on_duty->shift.items[i];
+                json_object(w, J_TIME("from", time->from), J_TIME("until", time->until));
+        }
+        json_close(w, ']');
+        json_close(w, '}');
+}
+
+static void duty_write(Request *q, Session *session, WallTime now)
+{
+        const Config *config = session_config(session);
+        const Staff staff = { &config->roster, session_absences(session), .now = now };
+        JsonWriter *w = &q->json;
+        json_field_open(w, "duty", '[');
+        for (const DutyPlan *plan = config->duty_plans; plan < config->duty_plans + config->duty_plan_count; plan++) {
+                const OnDutyList week = duty_find_of_week(plan, &staff, q->arena);
+                json_open(w, '{');
+                json_members(w, J_TEXT("unit", plan->unit), J_TEXT("rota", plan->rota),
+                             J_TIME("ends_at", plan->ends_at));
+                json_field_open(w, "on_duty", '[');
+                for (size_t i = 0; i < week.count; i++)
+                        on_duty_write(w, &week.items[i]);
+                json_close(w, ']');
+                json_close(w, '}');
+        }
+        json_close(w, ']');
+}
+
 void command_people(Request *q, const PeopleArgs *a UNUSED, Session *session, WallTime now)
 {
         const Roster *roster = &session_config(session)->roster;
@@ -52,6 +85,7 @@ void command_people(Request *q, const PeopleArgs *a UNUSED, Session *session, Wa
                 json_close(w, '}');
         }
         json_close(w, ']');
+        duty_write(q, session, now);
         json_close(w, '}');
 }
 

@@ -195,7 +195,11 @@ static const char PEOPLE[] =
         "{*data}id           name                 email                      manager\n"
         "{*people}{id:12} {name:20} {email:26} {manager:person}\n{/}"
         "{?joiners}\njoiner\n{/}{*joiners}{id:12} {note}\n{/}"
-        "{?groups}\ngroup        members\n{/}{*groups}{id:12} {~}{*members}{.:person}{,}{/}{/}\n{/}{/}";
+        "{?groups}\ngroup        members\n{/}{*groups}{id:12} {~}{*members}{.:person}{,}{/}{/}\n{/}"
+        "{*duty}\non duty{?unit} for {unit}{/} in the next 7 days{?ends_at} ({rota}, until {ends_at:time}){/}\n"
+        "{*on_duty}{?shifts}{id:person}\n{*shifts}    {from:time} to {until:time}\n{/}"
+        "{;}{id:person}, in their working hours\n{/}{/}"
+        "{?on_duty}{;}nobody\n{/}{/}{/}";
 
 static const char TERRITORIES[] =
         "{*data}{?territories}territory                owner\n"

@@ -151,6 +151,7 @@ int board_page(const PageView *p)
         for (size_t i = 1; i < reader.under.count; i++)
                 json_object(&q->json, J_TEXT("manager", page_name(p, reader.under.ids[i])));
         json_close(&q->json, ']');
+        board_duty_write(p, &reader.under);
         int r = results_write(p, &reader, &filter);
         if (r >= 0 && (has_team || p->principal.is_case_reader))
                 r = open_cases_write(p, filter);

@@ -142,9 +142,12 @@ static void silence_write(const PageView *p, const CaseSight *s)
                     J_TEXT("note", s->role != RECIPIENT_INFORM ? silence->reason : TEXT_NONE));
 }
 
-/* A case stays with the delegate after the absence has ended. */
-static void cover_write(const PageView *p, Cover cover)
+/* A case stays with the delegate after the absence has ended, and with the person on duty after their shift. */
+static void cover_write(const PageView *p, const Case *c)
 {
+        const Cover cover = c->cover;
+        if (cover.why == COVER_DUTY && (c->state != CASE_OPEN || wall_before(c->window_ends_at, p->now)))
+                return;
         Txn tx = txn_new(p->session, p->q->arena, p->now);
         const Staff staff = txn_staff(&tx);
         if (cover.why != COVER_AWAY || !staff_is_free(&staff, roster_party(staff.roster, cover.of, p->now)))
@@ -250,7 +253,7 @@ static int body_write(CasePage *page)
         silence_write(p, s);
         next_step_write(p, &s->outlook.said);
         if (s->role == RECIPIENT_OWNER)
-                cover_write(p, c->cover);
+                cover_write(p, c);
         json_key(w, "clock");
         r = clock_write(p->q, p->session, c->number, p->eyes.language, SHOWN_MAX, p->now);
         if (r >= 0)

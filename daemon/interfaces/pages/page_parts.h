@@ -179,3 +179,6 @@ void page_forms_write(const CasePage *page);
 const char *page_field_label(Text name);
 /* Returns the label of a free-text field on any staff page, or NULL if `name` is not such a field. */
 const char *page_free_text_label(Text name);
+
+/* board_duty.c: adds "duty", with the plans that serve these leaders' people, or anybody if there are no leaders. */
+void board_duty_write(const PageView *p, const Leaders *leaders);

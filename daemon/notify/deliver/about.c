@@ -1,6 +1,7 @@
 #include "deliver/about.h"
 
 #include "case/delivery_key.h"
+#include "case/shift.h"
 #include "config/team_channel.h"
 #include "message/layout.h"
 #include "message/summary_wording.h"
@@ -226,10 +227,19 @@ static bool is_of_ladder(const Delivery *d)
         return d->message == MESSAGE_ALERT || (d->message == MESSAGE_HELP_NEEDED && delivery_is_of_step(d));
 }
 
+Hours delivery_reader_hours(const Delivery *d, WallTime now)
+{
+        const About *about = d->about;
+        const DutyShift shift = about->c ? case_shift(about->c, &about->config->roster, now) : (DutyShift){ 0 };
+        return shift_hours(&shift, (Party){ .person = about->reader });
+}
+
 Cover delivery_cover(const Delivery *d)
 {
         if (d->instead_of.data)
                 return (Cover){ d->about->cover ?: COVER_AWAY, d->instead_of };
+        if (d->about->c && delivery_is_to_former_owner(d) && d->about->c->cover.why == COVER_DUTY)
+                return text_equal(d->recipient, d->about->c->cover.of) ? d->about->c->cover : (Cover){ 0 };
         bool is_theirs = d->about->c && d->why == RECIPIENT_OWNER &&
                          (is_owner_alert(d->message, d->why) || d->about->c->cover.why == COVER_LEFT);
         return is_theirs ? d->about->c->cover : (Cover){ 0 };

@@ -273,6 +273,7 @@ static void parts_load(void *userdata)
                 load_absences,
                 load_api,
                 load_policies,
+                load_duty,
                 load_quiet,
                 days_off_mark,
                 load_rules,

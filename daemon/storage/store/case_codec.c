@@ -120,6 +120,35 @@ static bool follow_ups_read(Arena *arena, const JsonValue *array, FollowUpList *
         return true;
 }
 
+/* [from, until, from, until ...] */
+static void shift_write(IntervalList shift, JsonWriter *w)
+{
+        json_open(w, '[');
+        for (size_t i = 0; i < shift.count; i++) {
+                json_put_integer(w, shift.items[i].from.us);
+                json_put_integer(w, shift.items[i].until.us);
+        }
+        json_close(w, ']');
+}
+
+static bool shift_read(Arena *arena, const JsonValue *array, IntervalList *ret)
+{
+        const size_t count = json_count(array) / 2;
+        if (json_type(array) != JSON_ARRAY || json_count(array) % 2 != 0 || count > SHIFT_INTERVALS_MAX)
+                return false;
+        Interval *items = arena_array(arena, Interval, count);
+        for (size_t i = 0; i < count; i++) {
+                Interval *item = &items[i];
+                if (!integer_at(array, 2 * i, WALL_NEVER.us - 1, &item->from.us) ||
+                    !integer_at(array, 2 * i + 1, WALL_NEVER.us - 1, &item->until.us))
+                        return false;
+                if (!wall_before(item->from, item->until) || (i > 0 && wall_before(item->from, item[-1].until)))
+                        return false;
+        }
+        *ret = (IntervalList){ items, count };
+        return true;
+}
+
 /* [asked, due, met, waived, since, epoch, lacks_time, rep, unit, former, former_unit, worked, is_self_set]; v_deadline reads it, too. */
 static void deadlines_write(DeadlineList list, JsonWriter *w)
 {
@@ -435,14 +464,20 @@ void case_event_write(const CaseEvent *e, JsonWriter *w)
                 json_key(w, "follow_ups");
                 follow_ups_write(e->follow_ups, w);
         }
+        if (e->shift.count > 0) {
+                json_key(w, "shift");
+                shift_write(e->shift, w);
+        }
         json_close(w, '}');
 }
 
 static bool lists_read(Arena *arena, const JsonValue *o, CaseEvent *e)
 {
         const JsonValue *steps = json_get(o, TEXT("steps")), *tells = json_get(o, TEXT("tells"));
-        const JsonValue *follow_ups = json_get(o, TEXT("follow_ups"));
+        const JsonValue *follow_ups = json_get(o, TEXT("follow_ups")), *shift = json_get(o, TEXT("shift"));
         e->has_steps = steps != NULL;
+        if (shift && !shift_read(arena, shift, &e->shift))
+                return false;
         return (!steps || steps_read(arena, steps, &e->steps)) && (!tells || steps_read(arena, tells, &e->tells)) &&
                (!follow_ups || follow_ups_read(arena, follow_ups, &e->follow_ups));
 }
@@ -598,6 +633,26 @@ static int deadlines_column_read(Db *db, Cursor *cursor, int column, Arena *aren
 }
 
 const Codec deadlines_codec = { deadlines_column_bind, deadlines_column_read };
+
+static int shift_column_bind(Db *db, const void *row UNUSED, const void *member, BoundValue *ret)
+{
+        const IntervalList *value = member;
+        Buffer b = buffer_in(db->scratch);
+        JsonWriter w = json_writer(&b);
+        if (value->count > 0)
+                shift_write(*value, &w);
+        *ret = (BoundValue)V_TEXT(value->count == 0 ? TEXT_NONE : buffer_text(&b));
+        return 0;
+}
+
+static int shift_column_read(Db *db, Cursor *cursor, int column, Arena *arena, void *row UNUSED, void *member)
+{
+        const Text text = db->driver->text(cursor, column);
+        const JsonValue *json;
+        return !text.data || (json_read_in(arena, text, &json) == JSON_FAULT_NONE && shift_read(arena, json, member));
+}
+
+const Codec shift_codec = { shift_column_bind, shift_column_read };
 
 static int event_column_bind(Db *db, const void *row UNUSED, const void *member, BoundValue *ret)
 {

@@ -460,7 +460,8 @@ ROW_TYPE(CASE_WORK, "case_work", Case, { KEPT(COLUMN_NUMBER, "number", Case, num
          { OF(Case, submitted_at) }, { OF(Case, window_ends_at) }, { OF(Case, contacted_at) }, { OF(Case, attempts) },
          { OF(Case, last_attempt_at) }, { OF(Case, apart_until) }, { OF(Case, paused_until) }, { OF(Case, silence) },
          { OF(Case, silenced_until) }, { OF(Case, agreed_until) }, { OF(Case, retry_at) }, { OF(Case, resolve_by) },
-         { OF(Case, agreed_at) }, { CODED(follow_ups_codec, "follow_ups", Case, follow_ups) });
+         { OF(Case, agreed_at) }, { CODED(follow_ups_codec, "follow_ups", Case, follow_ups) },
+         { CODED(shift_codec, "shift", Case, shift) });
 STATEMENT(SQL_WORK_OF_OWNER, SCAN,
           "SELECT {case_work} FROM cases" EITHER(" INDEXED BY case_list", "") " WHERE " IN_CASE_LIST
           " AND " IS_OPEN_OR_CONTACTED " AND mode IN (" VISIBLE_MODES ") AND owner = ? AND is_drill = 0 "

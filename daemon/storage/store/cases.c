@@ -283,6 +283,9 @@ Case case_copy(Arena *arena, const Case *c)
                 copy.follow_ups.items[i].who = arena_text(arena, c->follow_ups.items[i].who);
                 copy.follow_ups.items[i].what = arena_text(arena, c->follow_ups.items[i].what);
         }
+        if (c->shift.count > 0)
+                copy.shift.items = memcpy(arena_array(arena, Interval, c->shift.count), c->shift.items,
+                                          c->shift.count * sizeof(Interval));
         copy.measure.deadlines = deadlines_copy(arena, c->measure.deadlines);
         copy.resolutions = resolutions_copy(arena, c->resolutions);
         return copy;

@@ -38,11 +38,14 @@ typedef struct CaseTransfer {
         Party to;            /* the wanted owner; after transfer_choose(), the chosen one */
         Text named;          /* optional: a person who gets the case even on a day off */
         uint8_t step;        /* TRANSFER_STEP: the step's index in the policy */
+        IntervalList shift;  /* set by transfer_choose(): the hours in which `to` is on duty for this case */
         bool is_over_budget; /* set by transfer_choose(): nobody has room, so the alert waits for the next day */
 } CaseTransfer;
 
 /* Chooses the person, and records the choice and its reasons in the event. */
 int transfer_choose(Txn *tx, const Subject *s, CaseTransfer *t, CaseEvent *event) MUST_CHECK;
+/* Makes t->to, with their shift, the owner in the subject's scene. A caller that plans the steps needs this first. */
+void transfer_scene(Txn *tx, Subject *s, const CaseTransfer *t);
 /* Completes the event. Where the caller plans the steps, it calls this afterwards. Otherwise this function also makes
  * t->to the owner in the event and in the subject's scene. */
 int transfer_plan(Txn *tx, Subject *s, const CaseTransfer *t, CaseEvent *event) MUST_CHECK;

@@ -142,6 +142,7 @@ static inline bool step_is_escalation(const Step *s)
 }
 
 enum { STEPS_MAX = 256 };
+enum { SHIFT_INTERVALS_MAX = 8 }; /* in Case.shift: a week of nights */
 
 typedef struct StepList {
         Step *items;
@@ -217,6 +218,7 @@ typedef enum CoverWhy {
         COVER_BACK,   /* it has returned from who stood in */
         COVER_DAY_OFF, /* unlike after an absence, the case never returns */
         COVER_UNREACHABLE, /* of a message only: all their channels reject them */
+        COVER_DUTY,        /* they had too little working time before the deadline; the case never returns either */
         COVER_WHY_MAX,
 } CoverWhy;
 const char *cover_why_text(CoverWhy why);
@@ -380,6 +382,7 @@ typedef struct Case {
         WallTime ladder_at; /* where there are some: when the ladder looks again; else that is due_at */
         WallTime due_at; /* when to look again; unset: never */
         Cover cover;
+        IntervalList shift; /* the owner's hours of duty, which count for this case alone: see shift.h */
         int32_t appointments; /* agreed since the case was opened, while the customer was not reached */
         WallTime agreed_at; /* the first of them since the last cancellation */
         WallTime agreed_until; /* open: an appointment keeps it from being overdue until then */
@@ -431,6 +434,7 @@ typedef struct CaseEvent {
         Text owner; /* absent: stays */
         bool owner_is_group;
         Cover cover;
+        IntervalList shift; /* empty: the case keeps its shift, unless it gets another owner */
         Text choice; /* for `why`: how the owner was chosen beyond the routes, or which step a new calendar has moved */
 
         /* the ladder's waiting steps from now on, times resolved; has_steps false: they stay as they are */

@@ -6,6 +6,7 @@
  * owner again or nobody, the next above takes it: manager, director, then the catch-all. */
 #pragma once
 
+#include "case/shift.h"
 #include "case/silence.h"
 #include "roster/absence.h"
 
@@ -15,6 +16,7 @@ typedef struct LadderScene {
         SilenceList silences;
         AbsenceList absences;
         Party owner;
+        DutyShift shift, new_shift; /* the case's, and the one that the event being planned brings */
         Party catch_all;
         const Text *inform; /* the route's list */
         size_t inform_count;
@@ -25,7 +27,7 @@ typedef struct LadderScene {
         bool holds; /* `now` is in doubt: what is overdue by it, alerts aside, keeps its time */
 } LadderScene;
 
-/* The party's working hours, as they count for this case. Nothing that concerns one case asks party_hours() instead. */
+/* The party's working hours, with their shift of duty in this case. Use these for all that concerns one case. */
 Hours ladder_hours(const LadderScene *scene, Party party);
 WallTime ladder_next_at_work(const LadderScene *scene, Party party, WallTime t); /* t itself, if they are at work then */
 Span ladder_working_time(const LadderScene *scene, Party party, WallTime from, WallTime until);

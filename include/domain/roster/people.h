@@ -60,6 +60,7 @@ typedef struct Group {
         Hours hours;
         Text manager, director;
         Sharing sharing;
+        bool has_own_hours; /* else they are the unit's or the company's */
 } Group;
 
 typedef struct Territory {

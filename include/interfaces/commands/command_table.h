@@ -347,7 +347,7 @@
           "compare live units with control units", .view = PILOT, .html = PAGE_PILOT_HTML, .csv = "figures", \
           .example = "--from 2027-01-01") \
         X(PEOPLE, "people", TEAM, CLI, ADMINISTER, READ, command_people, PeopleArgs, , \
-          "list the people and groups of the active configuration", .view = PEOPLE) \
+          "list the people and groups of the active configuration, and who is on duty", .view = PEOPLE) \
         X(TERRITORIES, "territories", TEAM, CLI, ADMINISTER, READ, command_territories, TerritoriesArgs, , \
           "list the active territories, with their owners", .view = TERRITORIES) \
         X(AWAY, "away", TEAM, CLI | WEB, RECORD_ABSENCE, TASK, command_away, AwayArgs, ARG(ACTOR, person, "PERSON", OPERAND) \

@@ -65,6 +65,10 @@
           "Holidays after the end of the file count as working days, so cases escalate on them.", \
           "Add the coming year to the file, or remove the file from the configuration, and reload. " \
           "For a calendar in holidays/, upgrade closedloopd or run holidays/make.") \
+        X(ROTA_ENDS, NOTICE, "2ab86c0c42f2482592bfad942e12316f", \
+          "the duty rota needs new shifts", \
+          "With nobody on duty, a complaint waits for its owner, even beyond its deadline.", \
+          "Add the coming shifts to the file, and reload.") \
         X(STORIES_FAIL, WARNING, "308a56e4ff924b9d9c5e2ba955117a2a", \
           "started with failing scenario tests", \
           "The active configuration fails a scenario test in stories.d. Until that test passes again, it does not " \

@@ -106,6 +106,8 @@ MentionList delivery_mentions(const Delivery *d, Arena *arena);
 Hold delivery_hold(const Delivery *d);         /* of a list: why its entries have waited */
 Severity delivery_severity(const Delivery *d); /* of its case, or of itself */
 Cover delivery_cover(const Delivery *d);       /* for whom its reader gets it */
+/* The reader's working hours, with their shift of duty in the message's case. The message must have a reader. */
+Hours delivery_reader_hours(const Delivery *d, WallTime now);
 /* It escalates, and must therefore open an incident apart from the case's. Its id is the incident's key and receipt. */
 bool delivery_opens_incident(const Delivery *d);
 

@@ -15,6 +15,7 @@
 #include "message/digest.h"
 #include "render/mustache.h"
 #include "roster/absence.h"
+#include "roster/duty.h"
 #include "roster/people.h"
 #include "rules/policy.h"
 #include "rules/route.h"
@@ -414,6 +415,8 @@ typedef struct Config {
         Roster roster;
         const Unit *units; /* behind the last of them stands the company as a whole, without a name */
         size_t unit_count;
+        const DutyPlan *duty_plans;
+        size_t duty_plan_count;
         Hours days_off; /* only its closures: the whole company's holidays and closing days */
         const HolidayFile *holiday_files;
         AbsenceList absences; /* of files, in no order; the store has more */

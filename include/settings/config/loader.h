@@ -186,6 +186,7 @@ void load_roster(Loader *l);
 void load_absences(Loader *l); /* and the budget */
 void load_api(Loader *l);
 void load_policies(Loader *l);
+void load_duty(Loader *l);
 void load_quiet(Loader *l);
 void load_rules(Loader *l);
 void load_routes(Loader *l);

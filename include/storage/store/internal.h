@@ -23,7 +23,7 @@ Store *store_new(const Driver *driver, const Store *writer);
 extern const Table store_tables[]; /* cases first; the last one has no name */
 extern const Codec name_codec;     /* a Text that is stored as its number in the table `name` */
 extern const Codec policy_codec, steps_codec, follow_ups_codec, has_tasks_codec, deadlines_codec, resolutions_codec,
-        event_codec;
+        shift_codec, event_codec;
 extern const Codec outcome_codec; /* reads an Outcome; OUTCOME_MAX: none */
 
 /* ---- SQL ---- */

@@ -264,7 +264,7 @@ static int ladder_resume(Txn *tx, Subject *s, const Past *p, const Messages *m, 
         waiting.paused_until = back->paused_until;
         steps_append(&waiting.steps, steps_stopped(m, waiting.epoch, past_event(p, event->undoes)->at, tx->arena),
                      tx->arena);
-        subject_scene(tx, s, transfer->to);
+        transfer_scene(tx, s, transfer);
         s->scene.submitted_at = back->submitted_at;
         s->scene.window_ends_at = back->window_ends_at;
         StepList steps = waiting.steps.count > 0 ? ladder_retarget(&s->scene, &waiting, true, tx->arena)
@@ -498,7 +498,7 @@ int reopening_resolve(Txn *tx, Subject *s, WallTime asked_at, CaseEvent *event)
         const int r = transfer_choose(tx, s, &transfer, event);
         if (r < 0)
                 return r;
-        subject_scene(tx, s, transfer.to);
+        transfer_scene(tx, s, &transfer);
         event_start_escalation(tx, s, event->mode, asked_at, event);
         if (event->mode != MODE_LIVE)
                 return 0;

@@ -15,7 +15,7 @@ void event_owner(CaseEvent *event, Party owner)
         event->owner_is_group = owner.group != NULL;
 }
 
-static void choice_add(const Txn *tx, CaseEvent *event, Text more)
+void choice_add(const Txn *tx, CaseEvent *event, Text more)
 {
         event->choice = event->choice.data ? arena_join(tx->arena, event->choice, TEXT("; "), more) : more;
 }
@@ -37,8 +37,7 @@ Party owner_cover(Txn *tx, Party owner, CaseEvent *event)
         return found.party;
 }
 
-/* Returns the deadline that the event starts for the scene's owner, or else the one that the case has. */
-static WallTime deadline_for(const LadderScene *scene, const Case *c, const CaseEvent *event)
+WallTime deadline_for(const LadderScene *scene, const Case *c, const CaseEvent *event)
 {
         return wall_is_set(event->submitted_at) ? ladder_deadline(scene, event->submitted_at) : case_call_by(c);
 }

@@ -1,5 +1,6 @@
-/* former_owner.c - tells a person that their case has gone to somebody else. The notice waits until they are at work,
- * and is sent whatever has become of the case by then, unless it is theirs again. */
+/* former_owner.c - tells a person that their case, or one that would have been theirs, has gone to somebody else. The
+ * notice waits until they are at work, and is sent whatever has become of the case by then, unless it is theirs
+ * again. */
 #include "case/delivery_key.h"
 #include "outbox/outbox.h"
 #include "outbox/state.h"
@@ -20,19 +21,24 @@ static bool is_paged_first(const Txn *tx, const Person *p)
 
 /* Makes the notice wait for its recipient and outlast further events. Returns false if it is not to be sent. A pager
  * gets no such notice, because it would acknowledge whichever incident the case has by then. */
-static bool notice_prepare(const Txn *tx, const LadderScene *scene, const Case *c, Step *notice)
+static bool notice_make_lasting(const Txn *tx, const LadderScene *scene, const Case *c, Step *notice)
 {
         const Person *p = roster_person(&tx->config->roster, notice->recipient, tx->now);
-        const bool is_at_work = !absence_at(session_absences(tx->session), p->id, tx->now);
-        if (c->state == CASE_OPEN && (c->owner_is_group || (is_at_work && is_paged_first(tx, p))))
-                return true; /* It remains ordinary news, which a contact makes obsolete. */
-
         notice->occurrence = OCCURRENCE_FORMER_OWNER;
         notice->due_at = next_at_work(scene, p);
         const Delivery probe = { .key = delivery_key_of_event(c->sequence + 1, notice->occurrence),
                                  .recipient = p->id,
                                  .message = MESSAGE_CLAIMED };
         return !is_paged_first(tx, p) || outbox_first_channel(tx, &probe);
+}
+
+static bool notice_prepare(const Txn *tx, const LadderScene *scene, const Case *c, Step *notice)
+{
+        const Person *p = roster_person(&tx->config->roster, notice->recipient, tx->now);
+        const bool is_at_work = !absence_at(session_absences(tx->session), p->id, tx->now);
+        if (c->state == CASE_OPEN && (c->owner_is_group || (is_at_work && is_paged_first(tx, p))))
+                return true; /* It remains ordinary news, which a contact makes obsolete. */
+        return notice_make_lasting(tx, scene, c, notice);
 }
 
 void former_owner_notify(const Txn *tx, const Subject *s, CaseEvent *event)
@@ -51,6 +57,21 @@ void former_owner_notify(const Txn *tx, const Subject *s, CaseEvent *event)
         for (size_t i = 0; i < notices.count; i++)
                 if (notice_prepare(tx, &former, c, &notices.items[i]))
                         steps_append(&event->tells, (StepList){ &notices.items[i], 1 }, tx->arena);
+}
+
+/* A group that leaves its cases to whoever claims one has no usual owner. */
+void usual_owner_notify(const Txn *tx, const Subject *s, CaseEvent *event)
+{
+        if (event->cover.why != COVER_DUTY || event->kind == EVENT_UNDO || !event->owner.data)
+                return;
+        LadderScene usual = s->scene;
+        usual.owner = (Party){ .person = roster_person(usual.roster, event->cover.of, tx->now) };
+        StepList notices = steps_without(ladder_tell_owner(&usual, MESSAGE_CLAIMED, tx->arena), event->by);
+        for (size_t i = 0; i < event->tells.count; i++)
+                if (event->tells.items[i].message == MESSAGE_CLAIMED)
+                        notices = steps_without(notices, event->tells.items[i].recipient);
+        if (notices.count > 0 && notice_make_lasting(tx, &usual, &s->c, notices.items))
+                steps_append(&event->tells, notices, tx->arena);
 }
 
 int former_owner_notices_reschedule(Txn *tx)

@@ -155,10 +155,11 @@ void event_start_escalation(Txn *tx, Subject *s, CaseMode mode, WallTime submitt
 int event_restart_escalation(Txn *tx, Subject *s, Party owner, WallTime submitted, CaseEvent *event)
 {
         CaseTransfer transfer = { TRANSFER_RESTART, owner };
+        event->submitted_at = submitted;
         const int r = transfer_choose(tx, s, &transfer, event);
         if (r < 0)
                 return r;
-        subject_scene(tx, s, transfer.to);
+        transfer_scene(tx, s, &transfer);
         event_start_escalation(tx, s, event->mode, submitted, event);
         return transfer_plan(tx, s, &transfer, event);
 }

@@ -33,6 +33,7 @@ typedef struct ReasonRules {
         bool covers_absence;
         MemberRule member;
         bool covers_day_off;
+        bool passes_to_duty; /* Without it, the chosen person still gets their own shift of duty. */
         bool has_budget;
 
         /* Planning */
@@ -46,12 +47,19 @@ typedef struct ReasonRules {
 
 static const ReasonRules RULES[TRANSFER_REASON_MAX] = {
         [TRANSFER_NEW_CASE] = { .covers_absence = true,
+                                .passes_to_duty = true,
                                 .member = MEMBER_ALWAYS,
                                 .covers_day_off = true,
                                 .has_budget = true },
-        [TRANSFER_RESPONSE] = { .covers_absence = true, .member = MEMBER_ALWAYS, .covers_day_off = true },
-        [TRANSFER_REOPENING] = { .covers_absence = true, .member = MEMBER_IF_NEW_GROUP, .covers_day_off = true },
-        [TRANSFER_RESTART] = { .covers_absence = true, .is_unannounced = true },
+        [TRANSFER_RESPONSE] = { .covers_absence = true,
+                                .passes_to_duty = true,
+                                .member = MEMBER_ALWAYS,
+                                .covers_day_off = true },
+        [TRANSFER_REOPENING] = { .covers_absence = true,
+                                 .passes_to_duty = true,
+                                 .member = MEMBER_IF_NEW_GROUP,
+                                 .covers_day_off = true },
+        [TRANSFER_RESTART] = { .covers_absence = true, .passes_to_duty = true, .is_unannounced = true },
         [TRANSFER_UNDO] = { .covers_absence = true },
         [TRANSFER_UNDO_OF_ASSIGNMENT] = { .covers_absence = true, .moves_work = true },
 
@@ -77,6 +85,7 @@ static const ReasonRules RULES[TRANSFER_REASON_MAX] = {
                                 .steps = STEPS_WITH_REMINDER },
         /* These alerts wait, because people go at midnight. The search for a substitute allows for days off. */
         [TRANSFER_ABSENCE] = { .covers_absence = true,
+                               .passes_to_duty = true,
                                .member = MEMBER_ALWAYS,
                                .moves_work = true,
                                .steps = STEPS_WITH_REMINDER,
@@ -84,6 +93,7 @@ static const ReasonRules RULES[TRANSFER_REASON_MAX] = {
                                .asks_for_outcome = true,
                                .names_later_owner = true },
         [TRANSFER_DEPARTURE] = { .covers_absence = true,
+                                 .passes_to_duty = true,
                                  .member = MEMBER_ALWAYS,
                                  .covers_day_off = true,
                                  .moves_work = true,
@@ -98,6 +108,7 @@ static const ReasonRules RULES[TRANSFER_REASON_MAX] = {
                             .steps = STEPS_WITH_ALERT,
                             .alert = ALERT_WAITS_UNLESS_ANY_TIME },
         [TRANSFER_SEVERITY] = { .covers_absence = true,
+                                .passes_to_duty = true,
                                 .member = MEMBER_ALWAYS,
                                 .covers_day_off = true,
                                 .moves_work = true,
@@ -122,20 +133,22 @@ static bool group_picks_member(const Case *c, const CaseTransfer *t)
         return rule == MEMBER_ALWAYS;
 }
 
-/* Only a call that is due needs cover. */
-static bool day_off_is_covered(const Case *c, const CaseTransfer *t, const CaseEvent *event)
+static bool call_is_due(const Case *c, const CaseTransfer *t, const CaseEvent *event)
 {
-        const ReasonRules *rules = &RULES[t->reason];
-        if (!rules->covers_day_off || text_equal(party_id(t->to), t->named))
-                return false;
-        if (rules->steps == STEPS_BY_CALLER)
+        if (RULES[t->reason].steps == STEPS_BY_CALLER)
                 return event->mode == MODE_LIVE;
         return c->mode == MODE_LIVE && c->state == CASE_OPEN;
+}
+
+static bool is_named(const CaseTransfer *t)
+{
+        return text_equal(party_id(t->to), t->named);
 }
 
 int transfer_choose(Txn *tx, const Subject *s, CaseTransfer *t, CaseEvent *event)
 {
         const ReasonRules *rules = &RULES[t->reason];
+        const Party wanted = t->to;
         event_owner(event, t->to);
         if (choice_is_final(&s->c, t))
                 return 0;
@@ -152,13 +165,27 @@ int transfer_choose(Txn *tx, const Subject *s, CaseTransfer *t, CaseEvent *event
         }
 
         /* 3. A delegate covers a day off. */
-        if (day_off_is_covered(&s->c, t, event))
+        const bool is_call_due = call_is_due(&s->c, t, event);
+        if (is_call_due && rules->covers_day_off && !is_named(t))
                 t->to = owner_cover_day_off(tx, s, t->to, event);
 
-        /* 4. The case goes to somebody else, or waits, if the person has used up the week's budget. */
+        /* 4. Whoever is on duty takes a call that the person cannot make in time, whatever their budget. */
+        if (is_call_due) {
+                const int r = owner_cover_by_duty(tx, s, wanted, rules->passes_to_duty && !is_named(t), t, event);
+                if (r != 0)
+                        return MIN_OF(r, 0);
+        }
+
+        /* 5. The case goes to somebody else, or waits, if the person has used up the week's budget. */
         if (rules->has_budget)
                 return owner_apply_budget(tx, s, &t->to, event, &t->is_over_budget);
         return 0;
+}
+
+void transfer_scene(Txn *tx, Subject *s, const CaseTransfer *t)
+{
+        subject_scene(tx, s, t->to);
+        s->scene.new_shift = (DutyShift){ t->to, t->shift };
 }
 
 /* ---- plan -------------------------------------------------------------------------------------------------------- */
@@ -210,7 +237,7 @@ static void new_owner_plan(Txn *tx, Subject *s, const CaseTransfer *t, CaseEvent
 {
         const ReasonRules *rules = &RULES[t->reason];
         const Case *c = &s->c;
-        subject_scene(tx, s, t->to);
+        transfer_scene(tx, s, t);
         if (!rules->names_later_owner && !rules->is_unannounced)
                 subject_say(s, NULL, TEXT_NONE, party_name(t->to));
 
@@ -234,6 +261,7 @@ int transfer_plan(Txn *tx, Subject *s, const CaseTransfer *t, CaseEvent *event)
                 event_owner(event, t->to);
         if (!rules->is_unannounced)
                 former_owner_notify(tx, s, event);
+        usual_owner_notify(tx, s, event);
         if (plans_steps)
                 new_owner_plan(tx, s, t, event);
 

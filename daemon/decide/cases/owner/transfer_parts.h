@@ -2,8 +2,12 @@
 #pragma once
 
 #include "cases/owners.h"
+#include "cases/transfer.h"
 
 /* assignment.c: each function may replace the owner, and records the result and its reason in the event. */
+void choice_add(const Txn *tx, CaseEvent *event, Text more); /* one more reason, for `why` */
+/* Returns the deadline that the event starts for the scene's owner, or else the one that the case has. */
+WallTime deadline_for(const LadderScene *scene, const Case *c, const CaseEvent *event);
 /* Returns the owner, or their substitute if they are away. */
 Party owner_cover(Txn *tx, Party owner, CaseEvent *event);
 /* Replaces a group with the member whose turn it is, unless its members claim their cases. */
@@ -14,6 +18,12 @@ Party owner_cover_day_off(Txn *tx, const Subject *s, Party owner, CaseEvent *eve
 /* Counts a new case, or gives it to somebody who has room for it. Sets *ret_waits if nobody has. */
 int owner_apply_budget(Txn *tx, const Subject *s, Party *owner, CaseEvent *event, bool *ret_waits) MUST_CHECK;
 
+/* duty_cover.c */
+/* If t->to has too little time before the deadline, gives them their shift of duty or, if may_replace, gives the case to
+ * somebody on duty who has more. The unit of `wanted` selects the duty. Returns 1 if it has done either. */
+int owner_cover_by_duty(Txn *tx, const Subject *s, Party wanted, bool may_replace, CaseTransfer *t,
+                        CaseEvent *event) MUST_CHECK;
+
 /* work_transfer.c */
 /* Completes an event that changes the owner: the former owner's items move or end, as their kind says. */
 int work_move_with_case(Txn *tx, const Subject *s, CaseEvent *event) MUST_CHECK;
@@ -21,3 +31,5 @@ int work_move_with_case(Txn *tx, const Subject *s, CaseEvent *event) MUST_CHECK;
 /* former_owner.c */
 /* Notifies whoever loses an unclosed case by this event. */
 void former_owner_notify(const Txn *tx, const Subject *s, CaseEvent *event);
+/* Notifies whoever would have got the case, if the event gives it to somebody on duty. */
+void usual_owner_notify(const Txn *tx, const Subject *s, CaseEvent *event);

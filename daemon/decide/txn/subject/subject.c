@@ -80,6 +80,7 @@ void subject_scene(Txn *tx, Subject *s, Party owner)
                 .silences = session_silences(tx->session),
                 .absences = session_absences(tx->session),
                 .owner = owner,
+                .shift = case_shift(&s->c, &tx->config->roster, tx->now),
                 .catch_all = txn_catch_all(tx),
                 .response = s->response,
                 .submitted_at = s->c.submitted_at,

@@ -852,8 +852,9 @@ static void group_read(const RosterRow *rows, size_t count, const Group **last_g
         group->members = members;
         const RosterRow *zone_row = group_setting(rows, count, GROUP_TIME_ZONE);
         group->zone = cell_zone(zone_row, GROUP_TIME_ZONE, unit);
-        group->hours =
-                cell_hours(group_setting(rows, count, GROUP_HOURS), GROUP_HOURS, unit, group->zone, unit->holidays);
+        const RosterRow *hours_row = group_setting(rows, count, GROUP_HOURS);
+        group->hours = cell_hours(hours_row, GROUP_HOURS, unit, group->zone, unit->holidays);
+        group->has_own_hours = hours_row->cells[GROUP_HOURS].len > 0;
         const bool has_own_zone = zone_row->cells[GROUP_TIME_ZONE].len > 0;
         roster_check_zone(check, rows, &(ZoneUse){ &group->hours, group->zone, unit, .has_own_zone = has_own_zone });
         group->manager = cell_party(group_setting(rows, count, GROUP_MANAGER), GROUP_MANAGER);
@@ -980,13 +981,14 @@ static void territories_check_case(Loader *l)
 
 static void mapped_tables_check(const Loader *l)
 {
-        static const char *const tables[] = { "people", "territories", "groups", "absences" };
+        static const char *const tables[] = { "people", "territories", "groups", "absences", "duty" };
         const Setting *columns = setting_get(l->config->tree->main, "columns");
         for (const Setting *s = columns ? columns->first : NULL; s; s = s->next)
                 if (!text_is_one_of(s->name, tables))
                         setting_error(
                                 l, s,
-                                "columns: unknown table %s; the tables are people, territories, groups and absences",
+                                "columns: unknown table %s; the tables are people, territories, groups, absences "
+                                "and duty",
                                 quoted(l, s->name));
 }
 

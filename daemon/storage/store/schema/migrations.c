@@ -946,6 +946,9 @@ const char *const schema_migrations[] = {
         " bytes INTEGER NOT NULL," /* of the value, so that a sum need not read the values */
         " key TEXT NOT NULL,"
         " value BLOB NOT NULL) STRICT;",
+
+        /* version 40 */
+        "ALTER TABLE cases ADD COLUMN shift TEXT;",
 };
 /* clang-format on */
 

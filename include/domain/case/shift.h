@@ -1,0 +1,23 @@
+/* shift.h - hours of duty that count as working time for one case alone.
+ *
+ * When a case goes to somebody who is on duty, the event stores their shift. A later rota therefore changes nothing
+ * about the case, and the person's other cases still wait for their usual hours. Pure. */
+#pragma once
+
+#include "case/case.h"
+#include "roster/absence.h"
+
+/* All zeros: there is none. */
+typedef struct DutyShift {
+        Party holder; /* A group's shift is also that of its members. */
+        IntervalList times;
+} DutyShift;
+
+DutyShift case_shift(const Case *c, const Roster *roster, WallTime now);
+bool shift_is_held_by(const DutyShift *shift, Party party);
+/* Returns the party's working hours, with the shift if it is theirs. */
+Hours shift_hours(const DutyShift *shift, Party party);
+
+/* Returns whether the owner is absent or not yet back at `at`, but has a part of the case's shift after that absence and
+ * before `due`. Somebody who takes Friday off for Saturday's duty needs no substitute on Saturday. */
+bool case_shift_follows_absence(const Case *c, AbsenceList absences, WallTime at, WallTime due);
