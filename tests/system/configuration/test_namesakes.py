@@ -41,6 +41,11 @@ def test_every_command_lists_the_people_who_have_a_name(env: Env) -> None:
     team.kafka.produce(team.topic, [complaint(2) | {"engineer": "Dave Smith"}])
     eventually(lambda: AMBIGUOUS in str(team.daemon.ctl("status")), "status explains the unknown owner")
 
+    main = team.daemon.config
+    main.write_text(main.read_text().replace('"field:engineer"', '"Dave Smith"'))
+    done = subprocess.run([CTL, "-s", team.daemon.socket, "reload"], capture_output=True, text=True, check=False)
+    assert done.returncode != 0 and AMBIGUOUS in done.stderr and "is not in" not in " ".join(done.stderr.split()), done
+
 
 def test_a_reply_that_assigns_a_case_lists_them_too(env: Env) -> None:
     team = start(env)

@@ -82,8 +82,12 @@ static void unknown_owners_report(const Config *running, const Config *planned, 
                         is_known = text_equal(route_configured_owner(running, j), owner);
                 if (is_known)
                         continue;
-                buffer_putf(route_detail_add(&planned->routes.routes[i], arena, change),
-                            "owner \"" TEXT_F "\" is not in people.csv or groups.csv", TEXT_ARG(owner));
+                Buffer *detail = route_detail_add(&planned->routes.routes[i], arena, change);
+                const Text ambiguity = roster_ambiguity_text(&planned->roster, owner, arena);
+                if (ambiguity.data)
+                        buffer_putf(detail, "owner \"" TEXT_F "\": " TEXT_F, TEXT_ARG(owner), TEXT_ARG(ambiguity));
+                else
+                        buffer_putf(detail, "owner \"" TEXT_F "\" is not in people.csv or groups.csv", TEXT_ARG(owner));
                 change->has_unknown_owner = true;
         }
 }
