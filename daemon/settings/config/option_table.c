@@ -580,8 +580,8 @@ const Option OPTIONS[] = {
           .sentence = "delay from the response: \"4 hours\", \"4 working hours\", \"2 working days\" or \"window\"",
           .also = "delay" },
         { "policy.ladder.tell", OPTION_TEXTS, .is_required = true,
-          .sentence = "recipients: owner, manager, director, delegate, inform, group:ID, person:ID, field:NAME, "
-                      "channel:NAME",
+          .sentence = "recipients: owner, manager, director, delegate, territory, inform, group:ID, person:ID, "
+                      "field:NAME, channel:NAME",
           .also = "notify|recipients|to" },
         { "policy.ladder.message", OPTION_CHOICE, "alert|reminder|help-needed|window-missed|waiting-list",
           .is_required = true, .sentence = "notification to send", .also = "notification" },
@@ -753,7 +753,9 @@ const Option OPTIONS[] = {
           .sentence = "a person, a group, \"territory\" for the owner in territories.csv, or \"field:NAME\" for the "
                       "ID in that field",
           .also = "rep|assignee" },
-        { "route.inform", OPTION_TEXTS, .sentence = "additional recipients of the alert, or of the policy's steps that name \"inform\"",
+        { "route.inform", OPTION_TEXTS,
+          .sentence = "additional recipients of the alert, or of the policy's steps that name \"inform\"; territory means "
+                      "the territory's owner",
           .also = "notify" },
         { "route.mode", OPTION_CHOICE, "live|shadow|control", .fallback = "\"live\"",
           .sentence = "shadow and control measure cases without notifying anyone; control is for pilots" },
