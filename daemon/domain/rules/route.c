@@ -346,7 +346,7 @@ uint64_t route_unreadable_fields(const RouteTable *table, Response *r, Severity 
                         break;
                 field = route->owner_kind == ROUTE_OWNER_FIELD ? route->owner_field : FIELD_TERRITORY;
                 fields |= bit_if_unreadable(r, field);
-                if (response_has(r, field))
+                if (response_has(r, field) || response_is_looked_up(r, field))
                         break;
         }
         return fields;
