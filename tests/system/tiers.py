@@ -2,7 +2,7 @@
 
 # make check: the main paths, chosen by measured duration. They need only the "check" set of tests/packages.txt.
 MAIN = {"test_init", "test_forms", "test_case_choices",
-        "test_alerts", "test_routing", "test_review", "test_daily_summary",
+        "test_alerts", "test_routing", "test_lookups", "test_duty", "test_review", "test_daily_summary",
         "test_first_alert:test_a_failed_test_is_corrected_and_the_chat_alert_records_a_call",
         "test_assess:test_figures_agree_with_python_however_a_spreadsheet_saves_the_file",
         "test_inputs:test_records_are_read_like_their_clean_twins",

@@ -389,8 +389,8 @@ static const struct {
         [CHANGE_RULES] = { "rules", "removed" },
         [CHANGE_OWNERS] = { "owners", "lose territories to others" },
         [CHANGE_ADDRESSES] = { "addresses", "belonged to somebody else" },
-        [CHANGE_ROWS] = { "lookup_rows", "removed" },
-        [CHANGE_ROW_OWNERS] = { "lookup_owners", "rows name another owner" },
+        [CHANGE_ROWS] = { "rows", "removed" },
+        [CHANGE_ROW_OWNERS] = { "assignments", "rows name another owner" },
 };
 
 enum {
