@@ -170,7 +170,8 @@ static void shift_take(RotaReader *reader, const WrittenShift *shift)
 
         const size_t count_before = reader->count;
         days_add(reader, shift, person, zone);
-        if (reader->count == count_before && is_ahead)
+        const bool is_read_whole = !wall_before(reader->period.until, shift->time.until);
+        if (reader->count == count_before && is_ahead && is_read_whole)
                 fault_report(
                         reader, shift, TEXT("days without hours"),
                         TEXT("duty.hours has no hours on these days, and none is a holiday; add the weekday there, or "
