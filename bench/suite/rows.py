@@ -10,9 +10,9 @@ from .cluster import LEASE_SECONDS
 from .figures import Pair
 from .latency import RATE
 from .loads import REPS
+from .lookups import SIZES
 from .offline import ASSESSED, REHEARSED
 from .queries import LISTS
-from .lookups import SIZES
 from .scale import CHANNELS, MIXED_MINUTES
 
 

@@ -83,6 +83,17 @@ def test_a_bad_export_leaves_the_previous_table_also_at_a_start(env: Env, table:
     assert "accounts.csv" in json.dumps(company.ctl("status"))
 
 
+def test_an_unreadable_field_of_a_later_route_matters_only_without_a_looked_up_owner(env: Env) -> None:
+    company = with_accounts(env)
+    company.main["routes"] = (BY_ACCOUNT, {"when": "segment = 'retail'", "owner": "ben"}, {"owner": "cara"})
+    company.start(complaint("c1", "ana", company="Acme Ltd", segment={"code": 7}))
+    eventually(company.daemon.is_settled, "the response is processed")
+    assert "score_unreadable" not in json.dumps(company.ctl("status"))
+
+    company.produce(complaint("c2", "ana", company="Other", segment={"code": 7}))
+    eventually(lambda: "score_unreadable" in json.dumps(company.ctl("status")), "the segment is reported")
+
+
 def test_only_the_named_columns_are_copied(env: Env) -> None:
     company = with_accounts(env).start(complaint("c1", "ana", company="Acme Ltd"))
     assert company.daemon.stop() == 0
