@@ -20,7 +20,7 @@ from web.test_page import case_token
 from configuration.test_plan import MAIN, POLICY, RULES, SOURCE, ctl
 
 FIELDS = {name: name for name in ("id", "customer", "name", "phone", "email", "comment", "territory", "language", "country", "product",
-                                  "tier", "account_owner")} | {
+                                  "tier", "account", "account_owner")} | {
     "nps": {"at": "nps", "placeholders": ["Not sure"]}, "value": {"at": "value", "type": "number"}, "tags": {"at": "tags", "type": "list"}}
 BY_OWNER = ({"name": "account", "when": "exists account_owner", "owner": "field:account_owner", "inform": ["ines"]},
             {"name": "area", "when": "exists territory", "owner": "territory", "inform": ["ben"]}, {"owner": "joe"})
@@ -163,7 +163,7 @@ def test_a_token_for_a_range_or_prefix_gets_a_warning(env: Env):
 def test_the_recipes_of_the_manual(env: Env):
     tables = {}
     recipes = (ROOT / "docs/configuration/routing.md").read_text().split("\n## ")[1:]
-    assert len(recipes) >= 7
+    assert len(recipes) >= 9
     for recipe in recipes:
         tables |= {name: textwrap.dedent(text) for name, text in re.findall(r"(?m)^`(\w+\.csv)`.*\n\n((?:    .*\n)+)", recipe)}
         people = PEOPLE + [person(who, who, channels="hook-ana", manager="joe") for who in ("fay", "pia", "rui")]
@@ -172,9 +172,10 @@ def test_the_recipes_of_the_manual(env: Env):
         with (env.folder / "etc" / MAIN).open("a") as main:
             main.write(re.search(r"(?s)```cfg\n(.*?)```", recipe)[1])
         lines, cases = ["anything may happen"], 0
-        for i, (response, owner) in enumerate(re.findall(r"(?m)^\| `(.*?)` \| (\w+) \|", recipe)):
+        for i, (response, time, owner) in enumerate(re.findall(r"(?m)^\| `(.*?)`(?: on (.*?))? \| (\w+) \|", recipe)):
             cases += owner != "nobody"
             defaults = " ".join(f"{name}={value}" for name, value in (("nps", 1), ("source", "survey")) if f"{name}=" not in response)
+            lines += [f"at {time}"] * bool(time)
             lines += [f"answer r-{i} customer=c-{i} {response} {defaults}", f"expect {cases} cases"]
             lines += [f"expect case {cases} owner is {owner}"] * (owner != "nobody")
         assert cases > 0, recipe
