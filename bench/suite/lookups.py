@@ -63,8 +63,9 @@ def measure_size(b: Bench, size: int) -> tuple[Figures, Figures]:
                 (daemon.config.parent / "accounts.csv").write_text(export(names, 2000), encoding="utf-8")
             began = time.monotonic()
             daemon.client.ctl("reload")
-            figures.add(reload_ms=(time.monotonic() - began) * 1e3, reload_rss_max=daemon.stop().rss_max_mb)
-    ours.add(more_rss=ours.median("rss") - without.median("rss"))
+            figures.add(reload_ms=(time.monotonic() - began) * 1e3)
+            daemon.stop()
+    ours.add(more_rss=max(ours.median("rss") - without.median("rss"), 0))
     say(f"{size:,} accounts: {ours.median('more_rss'):.1f} MB more, reloaded in {ours.median('reload_ms'):.0f} ms")
     return without, ours
 

@@ -63,7 +63,6 @@ def cost_rows(found: dict[str, Pair]) -> Iterator[Row]:
             yield row(f"CPU seconds per 100,000 responses with a lookup of {size:,} rows (reference: none)", pair, "cpu_after_start", 3, times=1.3)
             yield row("- further memory, MB", pair, "more_rss", 1, at_most=30)
             yield row("- reload, ms", pair, "reload_ms", at_most=1000)
-            yield row("- peak memory during the reload, MB", pair, "reload_rss_max")
     for name in "avro", "protobuf":
         if pair := found.get(name):
             yield row(f"CPU seconds per 100,000 {name.title()} responses (reference: JSON)", pair, "cpu_per_100000", 3, times=2.5)
