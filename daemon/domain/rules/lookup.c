@@ -36,8 +36,21 @@ uint64_t lookups_checksum(const FieldTable *fields, uint64_t reads)
 /* ---- the index --------------------------------------------------------------------------------------------------- */
 
 /* Rows are told apart by this hash alone, as accounts are. */
+/* Spreadsheets and export scripts turn the ID 0042 into 42 or 42.0. Returns any other text as it is. */
+static Text number_normalize(Text text)
+{
+        Text digits = text_ends(text, TEXT(".0")) ? (Text){ text.data, text.len - 2 } : text;
+        for (size_t i = 0; i < digits.len; i++)
+                if (!char_is_digit(digits.data[i]))
+                        return text;
+        while (digits.len > 1 && digits.data[0] == '0')
+                digits = text_from_offset(digits, 1);
+        return digits;
+}
+
 uint64_t lookup_key_add(uint64_t key, Text part, Arena *scratch)
 {
+        part = number_normalize(part);
         const uint64_t hash = key != 0 && part.len > 0 ? (uint64_t)account_name_hash(part, scratch) : 0;
         return hash != 0 ? key * UINT64_C(0x9e3779b97f4a7c15) + hash : 0;
 }

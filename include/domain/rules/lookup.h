@@ -56,8 +56,8 @@ size_t lookup_field_index(const FieldLookup *lookup, FieldId field);
 /* Returns a checksum of the tables that these fields depend on; 0 if there are none. */
 uint64_t lookups_checksum(const FieldTable *fields, uint64_t reads);
 
-/* Adds one part to a key, which begins as LOOKUP_KEY_START. Parts match as account names do. Returns 0, which is no key, if
- * the part is empty. A table has no rows for placeholders. */
+/* Adds one part to a key, which begins as LOOKUP_KEY_START. Parts match as account names do, and whole numbers by
+ * their value. Returns 0, which is no key, if the part is empty. A table has no rows for placeholders. */
 enum {
         LOOKUP_KEY_START = 1
 };

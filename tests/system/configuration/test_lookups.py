@@ -94,6 +94,14 @@ def test_an_unreadable_field_of_a_later_route_matters_only_without_a_looked_up_o
     eventually(lambda: "score_unreadable" in json.dumps(company.ctl("status")), "the segment is reported")
 
 
+def test_a_number_matches_however_a_spreadsheet_saved_it(env: Env) -> None:
+    company = with_accounts(env)
+    company.files["accounts.csv"] = HEADINGS + "1001.0;dan;;;\n42;eva;;;\n007;finn;;;\n0A7;ben;;;\n"
+    keys = ("1001", "00042", "7", "10010", "420", "A7", "42.5")
+    company.start(*(complaint(f"c{key}", "ana", company=key) for key in keys))
+    assert owners(company) == ["dan", "eva", "finn", "ana", "ana", "ana", "ana"]
+
+
 def test_only_the_named_columns_are_copied(env: Env) -> None:
     company = with_accounts(env).start(complaint("c1", "ana", company="Acme Ltd"))
     assert company.daemon.stop() == 0
