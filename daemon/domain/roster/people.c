@@ -203,6 +203,9 @@ static TextList candidates_find_with_accents(const Roster *roster, Text written)
         TextList found = name_index_find_all(names->ids, written);
         if (found.count == 0)
                 found = name_index_find_all(names->former_ids, written);
+        /* Every response's owner may be looked up, and a plain name or address needs no arena. */
+        if (found.count == 0 && !memchr(written.data, ',', written.len) && !text_ends(written, TEXT(">")))
+                found = name_index_find_all(names->aliases, written);
         if (found.count > 0)
                 return found;
 

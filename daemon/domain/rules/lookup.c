@@ -74,6 +74,8 @@ LookupTable lookup_table_new(size_t rows_max, size_t width, Arena *arena)
 static uint32_t *slot_find(const LookupTable *table, uint64_t key)
 {
         size_t at = key & (table->slot_count - 1);
+        if (table->slots[at] != 0) /* A large table is not in the cache, so fetch the values together with the key. */
+                __builtin_prefetch(&table->values[(table->slots[at] - 1) * table->width]);
         while (table->slots[at] != 0 && table->rows[table->slots[at] - 1].key != key)
                 at = (at + 1) & (table->slot_count - 1);
         return &table->slots[at];

@@ -29,17 +29,28 @@ static uint8_t byte_may_need_normalizing(char byte, char next)
         return (c < ' ') | (c == '`') | ((c == ' ') & (next == ' ')) | ((c >= 0xc0) & !stays);
 }
 
+/* Also reads the byte after the block. */
+static bool block_may_need_normalizing(const char *block)
+{
+        uint8_t found = 0;
+        for (size_t i = 0; i < BLOCK_BYTES; i++)
+                found |= byte_may_need_normalizing(block[i], block[i + 1]);
+        return found;
+}
+
 /* Returns the length of the prefix that needs no normalization. Rules run on every response, so the text is scanned
  * in blocks, which compilers vectorise. */
 static size_t unchanged_prefix_length(Text text)
 {
         size_t at = 0;
-        for (; at + BLOCK_BYTES < text.len; at += BLOCK_BYTES) {
-                uint8_t found = 0;
-                for (size_t i = 0; i < BLOCK_BYTES; i++)
-                        found |= byte_may_need_normalizing(text.data[at + i], text.data[at + i + 1]);
-                if (found)
-                        break;
+        while (at + BLOCK_BYTES < text.len && !block_may_need_normalizing(text.data + at))
+                at += BLOCK_BYTES;
+        if (at < text.len && text.len - at <= BLOCK_BYTES) {
+                char padded[BLOCK_BYTES + 1];
+                memset(padded, 'x', sizeof(padded));
+                memcpy(padded, text.data + at, text.len - at);
+                if (!block_may_need_normalizing(padded))
+                        return text.len;
         }
         while (at < text.len && !byte_may_need_normalizing(text.data[at], at + 1 < text.len ? text.data[at + 1] : '\0'))
                 at++;
