@@ -5,11 +5,14 @@ from __future__ import annotations
 import random
 import time
 
+from harness.core import answers
+
 from .context import Bench, Running
 from .figures import Figures, Results, add_cost, say
 from .processes import reached
 
-SIZES = (1_000, 100_000)
+# Rows, and the responses: as in the other parts, or the shortest possible ones, in which the lookup weighs most.
+LOADS = ((1_000, "typical"), (100_000, "typical"), (100_000, "minimal"))
 WORDS = ("Hotel", "Café", "The", "Royal", "Müller", "St Mary's", "Kitchen", "Grill", "Academy", "Park", "&", "Sons", "Ltd", "GmbH")
 SYLLABLES = ("ba", "ker", "lo", "ma", "ri", "son", "ton", "vi", "well", "do")
 SETTINGS = {
@@ -42,14 +45,23 @@ def consume(b: Bench, topic: str, records: int, files: dict, figures: Figures) -
     return daemon
 
 
-def measure_size(b: Bench, size: int) -> tuple[Figures, Figures]:
+def responses_make(count: int, kind: str, names: list[str]) -> list[dict]:
     """Nine in ten responses have a row. All are satisfied, and routed for their score."""
-    records, topic, names = 300_000 // b.divisor, b.topic(f"accounts-{size}"), account_names(size)
     chance = random.Random(1)
-    b.kafka.produce(topic, [{"response_id": f"r{i}", "customer": {"id": f"c{i}"}, "answers": {"nps": 9},
-                             "account": {"territory": "UKI", "name": chance.choice(names) if i % 10 else f"Stranger {i}"}}
-                            for i in range(records)])
-    empty, without, ours = b.topic(f"no-accounts-{size}"), Figures(), Figures()
+    models = answers(300) if kind == "typical" else [{"customer": {}, "answers": {}, "account": {"territory": "UKI"}}]
+    made = []
+    for i in range(count):
+        model = models[i % len(models)]
+        scores = {"nps": 9, "csat": 5} if "csat" in model["answers"] else {"nps": 9}
+        made.append(model | {"response_id": f"r{i}", "customer": model["customer"] | {"id": f"c{i}"}, "answers": model["answers"] | scores,
+                             "account": model["account"] | {"name": chance.choice(names) if i % 10 else f"Stranger {i}"}})
+    return made
+
+
+def measure_load(b: Bench, size: int, kind: str) -> tuple[Figures, Figures]:
+    records, topic, names = 300_000 // b.divisor, b.topic(f"accounts-{size}-{kind}"), account_names(size)
+    b.kafka.produce(topic, responses_make(records, kind, names))
+    empty, without, ours = b.topic(f"no-accounts-{size}-{kind}"), Figures(), Figures()
     table = {"closedloopd.conf": SETTINGS, "accounts.csv": export(names, 1000)}
     for _ in range(b.rounds):
         for figures, files in (without, {}), (ours, table):
@@ -71,4 +83,4 @@ def measure_size(b: Bench, size: int) -> tuple[Figures, Figures]:
 
 
 def measure_lookups(b: Bench) -> Results:
-    return {f"lookup {size}": measure_size(b, size) for size in SIZES}
+    return {f"lookup {size} {kind}": measure_load(b, size, kind) for size, kind in LOADS}

@@ -10,7 +10,7 @@ from .cluster import LEASE_SECONDS
 from .figures import Pair
 from .latency import RATE
 from .loads import REPS
-from .lookups import SIZES
+from .lookups import LOADS
 from .offline import ASSESSED, REHEARSED
 from .queries import LISTS
 from .scale import CHANNELS, MIXED_MINUTES
@@ -58,9 +58,10 @@ def cost_rows(found: dict[str, Pair]) -> Iterator[Row]:
             yield row("- peak memory, MB", pair, "rss_max")
     if pair := found.get("ranges"):
         yield row("CPU seconds per 100,000 responses among 10,000 postcode ranges (reference: ten)", pair, "cpu_per_100000", 3, times=1.5)
-    for size in SIZES:
-        if pair := found.get(f"lookup {size}"):
-            yield row(f"CPU seconds per 100,000 responses with a lookup of {size:,} rows (reference: none)", pair, "cpu_after_start", 3, times=1.3)
+    for size, kind in LOADS:
+        if pair := found.get(f"lookup {size} {kind}"):
+            yield row(f"CPU seconds per 100,000 {kind} responses with a lookup of {size:,} rows (reference: none)",
+                      pair, "cpu_after_start", 3, times=1.3)
             yield row("- further memory, MB", pair, "more_rss", 1, at_most=30)
             yield row("- reload, ms", pair, "reload_ms", at_most=1000)
     for name in "avro", "protobuf":
