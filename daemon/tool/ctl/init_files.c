@@ -1,7 +1,6 @@
 #include "init_files.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <grp.h>
 #include <limits.h>
 #include <stdio.h>
@@ -15,12 +14,9 @@
 #include "control/peer.h"
 #include "files/file.h"
 #include "init_columns.h"
+#include "init_writer.h"
 #include "roster/author.h"
 #include "setup/source_plan.h"
-
-enum {
-        IMAGE_USER = 10001 /* The service's user ID in the container; see the Containerfile. */
-};
 
 /* ---- Contents ---- */
 
@@ -34,8 +30,6 @@ InitUrl init_url_split(Text url)
                 text_is(parts.host, "localhost") || text_is(parts.host, "127.0.0.1") || text_is(parts.host, "::1");
         return parts;
 }
-
-static const char SERVICE_GROUP[] = "closedloop";
 
 /* A container has no systemd to pass credentials to the service, so there the service reads the files itself. */
 const char *init_secret_reference(Arena *arena, const InitAnswers *a, const char *name)
@@ -322,65 +316,6 @@ static Text main_config_text(Arena *arena, const InitAnswers *a)
 
 /* ---- Writing ---- */
 
-typedef struct FileWriter {
-        Request *q;
-        Text directory;
-        Text *created; /* The paths of the files and directories created so far, in order. */
-        size_t count, capacity;
-        Buffer names;
-} FileWriter;
-
-static void created_path_record(FileWriter *w, Text path)
-{
-        w->created = arena_grow(w->q->arena, w->created, w->count, &w->capacity, sizeof(Text));
-        w->created[w->count++] = path;
-}
-
-static void created_paths_remove(FileWriter *w)
-{
-        while (w->count > 0)
-                (void)remove(w->created[--w->count].data);
-}
-
-static int parent_directories_create(FileWriter *w, Text path)
-{
-        for (size_t i = 1; i < path.len; i++) {
-                if (path.data[i] != '/')
-                        continue;
-                Text parent = arena_text(w->q->arena, (Text){ path.data, i });
-                if (mkdir(parent.data, text_ends(parent, TEXT("/credentials")) ? 0700 : 0755) == 0)
-                        created_path_record(w, parent);
-                else if (errno != EEXIST)
-                        return -errno;
-        }
-        return 0;
-}
-
-static int file_create(FileWriter *w, Text path, Text content, mode_t mode)
-{
-        int fd = open(path.data, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
-        if (fd < 0)
-                return -errno;
-        created_path_record(w, path);
-        ssize_t written = write(fd, content.data, content.len);
-        int r = written < 0 ? -errno : (size_t)written < content.len ? -ENOSPC : 0;
-        return close(fd) < 0 ? -errno : r;
-}
-
-/* Creates a file in the directory, with its parents. Does nothing if `content` is absent. */
-static bool config_file_create(FileWriter *w, Text name, Text content, mode_t mode)
-{
-        Text path = arena_join(w->q->arena, w->directory, TEXT("/"), name);
-        if (!content.data)
-                return true;
-        int r = parent_directories_create(w, path);
-        if (r >= 0)
-                r = file_create(w, path, content, mode);
-        buffer_putf(&w->names, "%s%s", w->names.len > 0 ? "\n" : "", path.data);
-        return r >= 0 ||
-               request_fail(w->q, ERROR_CANNOT_CREATE, "could not create \"%s\": %s", path.data, strerror(-r));
-}
-
 /* Creates people.csv or territories.csv, unless the user's own file is already in that place. */
 static bool table_file_create(FileWriter *w, const InitAnswers *a, ListId list)
 {
@@ -388,7 +323,7 @@ static bool table_file_create(FileWriter *w, const InitAnswers *a, ListId list)
         const Text name = arena_textf(arena, "%s.csv", list_name(list));
         const Text given = list == LIST_PEOPLE ? a->people : a->territories;
         if (!given.data)
-                return list != LIST_PEOPLE || config_file_create(w, name, people_csv_text(arena, a), 0644);
+                return list != LIST_PEOPLE || file_writer_create(w, name, people_csv_text(arena, a), 0644);
 
         CLEANUP(report_freep) Report *ignored = report_new();
         const Text copy = init_table_copy(arena, a, list, name, ignored);
@@ -396,35 +331,7 @@ static bool table_file_create(FileWriter *w, const InitAnswers *a, ListId list)
         const int r = file_read(arena, arena_join(arena, w->directory, TEXT("/"), name).data,
                                 MAX_OF(given.len, copy.len) + 1, &present);
         const bool is_in_place = r >= 0 && (text_equal(present, given) || text_equal(present, copy));
-        return is_in_place || config_file_create(w, name, copy, 0644);
-}
-
-/* Gives the service's group access to a new credentials/ directory, as systemd-tmpfiles does, so that a reload can
- * read its files. If that fails, the files stay readable by root alone, and systemd passes them to the service at
- * startup. */
-static void credentials_grant_to_group(const FileWriter *w)
-{
-        const Text folder = arena_join(w->q->arena, w->directory, TEXT("/credentials"));
-        const struct group *group = getgrnam(SERVICE_GROUP);
-        for (size_t i = 0; group && i < w->count; i++) {
-                const Text path = w->created[i];
-                if (text_starts(path, folder) && chown(path.data, 0, group->gr_gid) == 0 && text_equal(path, folder))
-                        (void)chmod(path.data, 02710);
-        }
-}
-
-/* If root runs init, makes the credential files readable for the service, which runs as another user. */
-static bool credentials_grant_to_service(FileWriter *w, const InitAnswers *a)
-{
-        if (!a->is_container && geteuid() == 0)
-                credentials_grant_to_group(w);
-        for (size_t i = 0; i < w->count && a->is_container && geteuid() == 0; i++)
-                if (text_starts(w->created[i], arena_join(w->q->arena, w->directory, TEXT("/credentials"))) &&
-                    chown(w->created[i].data, IMAGE_USER, IMAGE_USER) < 0)
-                        return request_fail(w->q, ERROR_CANNOT_CREATE,
-                                            "could not change the owner of \"%s\" to user %d: %s", w->created[i].data,
-                                            IMAGE_USER, strerror(errno));
-        return true;
+        return is_in_place || file_writer_create(w, name, copy, 0644);
 }
 
 void init_table_problems_put(Buffer *b, const Report *report)
@@ -463,7 +370,7 @@ static bool credential_files_create(FileWriter *w, const InitAnswers *a)
                 { TEXT("credentials/webhook"), a->webhook_secret },
         };
         for (size_t i = 0; i < COUNT_OF(files); i++)
-                if (!config_file_create(w, files[i].name, files[i].secret, 0440))
+                if (!file_writer_create(w, files[i].name, files[i].secret, 0440))
                         return false;
         return true;
 }
@@ -475,15 +382,15 @@ static Config *config_write_and_load(FileWriter *w, const InitAnswers *a, Report
         Arena *arena = w->q->arena;
         Config *config;
         (void)umask(0022); /* the daemon runs as another user */
-        if (!config_file_create(w, TEXT("closedloopd.conf"), main_config_text(arena, a), 0644) ||
-            !config_file_create(w, arena_join(arena, TEXT("sources.d/"), a->source_name, TEXT(".conf")), a->source_text,
+        if (!file_writer_create(w, TEXT("closedloopd.conf"), main_config_text(arena, a), 0644) ||
+            !file_writer_create(w, arena_join(arena, TEXT("sources.d/"), a->source_name, TEXT(".conf")), a->source_text,
                                 0644))
                 return NULL;
         if (!table_file_create(w, a, LIST_PEOPLE) || !table_file_create(w, a, LIST_TERRITORIES))
                 return NULL;
-        if (!config_file_create(w, TEXT(INIT_CERTIFICATE_FILE), a->certificate.chain, 0644))
+        if (!file_writer_create(w, TEXT(INIT_CERTIFICATE_FILE), a->certificate.chain, 0644))
                 return NULL;
-        if (!credential_files_create(w, a) || !credentials_grant_to_service(w, a))
+        if (!credential_files_create(w, a) || !file_writer_grant_credentials(w, a->is_container))
                 return NULL;
         (void)setenv("CREDENTIALS_DIRECTORY", arena_join(arena, w->directory, TEXT("/credentials")).data, 1);
         if (config_load(arena_join(arena, w->directory, TEXT("/closedloopd.conf")).data, clock_wall(), report,
@@ -530,7 +437,7 @@ static void holidays_symlink_create(FileWriter *w, Text directory)
         const Text link = arena_join(w->q->arena, w->directory, TEXT("/holidays"));
         if (directory.data && realpath(arena_join(w->q->arena, directory, TEXT("/holidays")).data, target) &&
             symlink(target, link.data) == 0)
-                created_path_record(w, link);
+                file_writer_record(w, link);
 }
 
 static Config *config_load_from_temporary_files(Request *q, const InitAnswers *a, Report *report)
@@ -542,10 +449,10 @@ static Config *config_load_from_temporary_files(Request *q, const InitAnswers *a
                 return NULL;
         }
         FileWriter w = { q, text_from(directory), .names = buffer_in(q->arena) };
-        created_path_record(&w, w.directory);
+        file_writer_record(&w, w.directory);
         holidays_symlink_create(&w, a->directory);
         Config *config = config_write_and_load(&w, a, report);
-        created_paths_remove(&w);
+        file_writer_undo(&w);
         return config;
 }
 
@@ -588,7 +495,7 @@ bool init_files_write(Request *q, const InitAnswers *a, Text *ret_names)
                 *ret_names = buffer_text(&w.names);
         } else {
                 request_fail_with_config_errors(q, report);
-                created_paths_remove(&w);
+                file_writer_undo(&w);
         }
         return config != NULL;
 }

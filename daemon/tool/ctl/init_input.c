@@ -11,6 +11,7 @@ typedef struct SampleReader {
         Request *q;
         InitPrompt *prompt;
         const Config *config;
+        const Source *loaded;
         SourcePlan *source;
         Text records[SAMPLE_RESPONSES_MAX]; /* as JSON, before any split */
         size_t record_count, undecoded;
@@ -28,7 +29,7 @@ static void record_decode_and_keep(void *userdata, const Record *record)
                 return;
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         DecodedRecord d =
-                registry_decode(x->config, x->config->sources, record->value, record_context(record, scratch), scratch);
+                registry_decode(x->config, x->loaded, record->value, record_context(record, scratch), scratch);
         if (d.error)
                 x->input.unreadable = arena_text(x->q->arena, text_from(d.error));
         x->undecoded += d.error != NULL;
@@ -51,7 +52,7 @@ static void unreadable_record_note(SampleReader *x, const char *fault)
 static void sample_build(SampleReader *x, const Path *split)
 {
         const RecordFormat format = { .split = split, .uses_envelope = true };
-        Source source = *x->config->sources;
+        Source source = *x->loaded;
         source.format = split ? &format : NULL;
         x->input.left_out = x->undecoded;
         x->input.sample = (ResponseSample){ x->q->arena, .questions = x->questions };
@@ -122,7 +123,7 @@ static bool sample_records_from_open_file(SampleReader *x, ResponseFile *f)
         Reservoir r = { x->q->arena };
         /* With a preset, a table stands for the platform's JSON records. */
         if (x->source->preset != &PRESET_GENERIC)
-                f->options = (SurveyOptions){ x->config, x->config->sources };
+                f->options = (SurveyOptions){ x->config, x->loaded };
         const char *fault = response_file_read(f, reservoir_add, &r);
         const bool has_split_path = a->split.data && !text_is(a->split, "none");
         if (!fault && f->arrays > 0 && (file_pages_may_be_kafka_records(f) || has_split_path)) {
@@ -196,9 +197,9 @@ static bool sample_read(SampleReader *x)
         return true;
 }
 
-bool init_input_read(InitPrompt *prompt, const Config *config, SourcePlan *source, InitInput *ret)
+bool init_input_read(InitPrompt *prompt, const Config *config, const Source *loaded, SourcePlan *source, InitInput *ret)
 {
-        SampleReader x = { prompt->q, prompt, config, source, .input.sample.arena = prompt->q->arena };
+        SampleReader x = { prompt->q, prompt, config, loaded, source, .input.sample.arena = prompt->q->arena };
         if (!sample_read(&x))
                 return false;
         *ret = x.input;

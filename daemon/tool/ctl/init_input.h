@@ -14,5 +14,6 @@ typedef struct InitInput {
 } InitInput;
 
 /* Reads the sample from --sample or from the topic; with a preset and no file, the sample stays empty. May set
- * source->split and source->preset. */
-bool init_input_read(InitPrompt *prompt, const Config *config, SourcePlan *source, InitInput *ret);
+ * source->split and source->preset. `loaded` is the source as planned so far, in `config`. */
+bool init_input_read(InitPrompt *prompt, const Config *config, const Source *loaded, SourcePlan *source,
+                     InitInput *ret);

@@ -374,7 +374,7 @@ bool init_value_ask(InitPrompt *prompt, ResponseSample *s, const Config *config,
         if (prompt->is_interactive && source->value.unit.len == 0 &&
             !prompt_ask(prompt, &CURRENCY, TEXT_NONE, &source->value.unit))
                 return false;
-        if (!config->sources->place_of[FIELD_ACCOUNT])
+        if (!config_source(config, source_plan_name(source))->place_of[FIELD_ACCOUNT])
                 source->detected.fields[FIELD_ACCOUNT] = v.account;
         return true;
 }

@@ -8,6 +8,7 @@
 
 typedef struct Previewer {
         const Config *config;
+        const Source *source;
         const ResponseSample *sample;
         WallTime now;
         Preview p;
@@ -45,10 +46,10 @@ static void unknown_territory_tally(Previewer *x, Response *r)
 static void response_classify_and_tally(Previewer *x, size_t index)
 {
         const Config *config = x->config;
-        const Place place = { config->sources->topic, .offset = (int64_t)index, .record_time = x->now };
+        const Place place = { x->source->topic, .offset = (int64_t)index, .record_time = x->now };
         Response r;
         Verdict verdict;
-        if (response_read(config->sources, &config->fields, x->sample->responses[index], &place, x->sample->arena, &r))
+        if (response_read(x->source, &config->fields, x->sample->responses[index], &place, x->sample->arena, &r))
                 return;
         if (response_is_ignored(&r)) {
                 x->p.ignored++;
@@ -107,7 +108,7 @@ static bool source_maps_leaf(const Previewer *x, const SampleLeaf *leaf)
         EmbeddedJson embedded = { x->sample->arena, SAMPLE_LIMITS };
         const JsonValue *root = x->sample->responses[row], *value = path_find(&path, root, &embedded);
         for (FieldId field = 0; field < x->config->fields.count; field++) {
-                const FieldPlace *place = x->config->sources->place_of[field];
+                const FieldPlace *place = x->source->place_of[field];
                 for (size_t i = 0; place && i < place->path_count; i++) {
                         const JsonValue *read = path_find(&place->paths[i], root, &embedded);
                         if (read && (read == value || read == json_at(value, 0)))
@@ -128,7 +129,7 @@ static void unused_fields_list(Previewer *x, const SourcePlan *plan)
                         buffer_putf(b,
                                     "\nThese fields are not used. To use one later, add a line such as\n"
                                     "territory = \"PATH\"; to the fields in sources.d/%s.conf.\n",
-                                    plan->preset->name);
+                                    source_plan_name(plan).data);
                 leaves_add(s->arena, &x->p.unused, leaf);
                 const Text question = sample_question(s, leaf);
                 buffer_putf(b, "  " TEXT_F "%s%s%s\n", TEXT_ARG(sink_terminal(s->arena, leaf->path)),
@@ -199,7 +200,7 @@ static void doubts_warn(Previewer *x, const SourcePlan *plan)
         const ScoreChoice *score = plan->scores;
         Buffer *b = &x->p.warnings;
         for (FieldId field = 0; field < (FieldId)COUNT_OF(OPTIONS); field++) {
-                const FieldPlace *place = x->config->sources->place_of[field];
+                const FieldPlace *place = x->source->place_of[field];
                 const char *doubt = plan->chosen[field] ? NULL : plan->detected.doubts[field];
                 if (doubt && place && text_equal(place->paths->text, plan->detected.fields[field]->path))
                         buffer_putf(b, "please check --%s " TEXT_F ": %s\n", OPTIONS[field],
@@ -235,7 +236,11 @@ static void doubts_warn(Previewer *x, const SourcePlan *plan)
 
 Preview preview_make(const Config *config, const SourcePlan *plan, const ResponseSample *s, Text rule, WallTime now)
 {
-        Previewer x = { config, s, now, { .text = buffer_in(s->arena), .warnings = buffer_in(s->arena) } };
+        Previewer x = { config,
+                        config_source(config, source_plan_name(plan)),
+                        s,
+                        now,
+                        { .text = buffer_in(s->arena), .warnings = buffer_in(s->arena) } };
         for (size_t i = 0; i < s->count; i++)
                 response_classify_and_tally(&x, i);
         if (x.shown.root)

@@ -124,6 +124,11 @@ const SampleLeaf *preset_score_leaf(const SourcePreset *preset, const ResponseSa
         return NULL;
 }
 
+Text source_plan_name(const SourcePlan *plan)
+{
+        return text_from(plan->preset->name);
+}
+
 const SampleLeaf *source_plan_leaf(const SourcePlan *plan, FieldId field)
 {
         const SampleLeaf *leaf = plan->chosen[field] ? plan->chosen[field] : plan->detected.fields[field];

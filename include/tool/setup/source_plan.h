@@ -59,6 +59,7 @@ Text preset_names(Arena *arena, PresetKind kind);
 /* Returns the leaf at the preset's score path, or NULL if the sample has none of those paths. */
 const SampleLeaf *preset_score_leaf(const SourcePreset *preset, const ResponseSample *s);
 
+Text source_plan_name(const SourcePlan *plan);
 /* Returns the leaf that the user chose for the field, or else the detected one, or NULL. */
 const SampleLeaf *source_plan_leaf(const SourcePlan *plan, FieldId field);
 /* Returns true if the leaf is free for another role: it is not a score, the customer, a question's label or a field

@@ -1,0 +1,32 @@
+/* init_source.h - the state of one run of init, and the questions that set up its source.
+ * Errors:  false after request_fail(). */
+#pragma once
+
+#include "init_files.h"
+#include "init_input.h"
+#include "setup/preview.h"
+
+typedef struct InitRun InitRun;
+struct InitRun {
+        Request *q;
+        InitArgs *args;
+        /* Loads the configuration that the answers describe, without writing it. Returns NULL after request_fail(). */
+        Config *(*load)(InitRun *x);
+        InitPrompt prompt;
+        InitAnswers answers;
+        SourcePlan source;
+        InitInput input;
+        Config *config;       /* The configuration that results from the answers so far. */
+        const Source *loaded; /* The planned source in that configuration. */
+        Preview preview;
+        bool webhook_has_token;
+};
+
+/* Rebuilds x->config, and the rules that depend on it, from the answers so far. */
+bool init_config_refresh(InitRun *x);
+
+bool init_preset_choose(InitRun *x); /* Applies --preset. Call it before the first init_config_refresh(). */
+bool init_topic_ask(InitRun *x);
+bool init_source_ask(InitRun *x); /* Reads the sample, and maps its fields. */
+bool init_webhook_ask(InitRun *x);
+bool init_recent_alerts_ask(InitRun *x); /* Call it after the preview. */
