@@ -195,6 +195,19 @@ static void names_keep_their_owners(void **state UNUSED)
         examples_check(EXAMPLES, COUNT_OF(EXAMPLES));
 }
 
+static void a_range_of_districts_may_run_from_one_digit_to_two(void **state UNUSED)
+{
+        static const Example EXAMPLES[] = {
+                { "B1-B49|B50-B99|B*|*", "B1 1AA|b92ab|B10 0AA|B49 5AA|B495AA|GB B5 4AA|B7|B1-B49|b1-b49" },
+                { "CV, B3 \u2013 B49|B|*", "B3 1AA|B12 8AA|B3-B49" },
+                { "GB LS1-GB LS29|GB *", "GB LS2 7AA|GB LS27 8AA" },
+                { "*|B3-B49", "B2 4AA|B50 4AA|BT1 1AA" },
+                { "B15|B1-B49", "B15 2TT" },
+                { "*|B1-BA49|B1-B09|1-49|B1-B100", "B5 4AA|BA2 1AA|5|20" },
+        };
+        examples_check(EXAMPLES, COUNT_OF(EXAMPLES));
+}
+
 static void a_code_matches_by_its_first_part(void **state UNUSED)
 {
         static const Example EXAMPLES[] = { { "01-12|*", "07-04" }, { "R1|*", "R1-North" }, { "N1 *|*", "N1" } };
@@ -305,6 +318,7 @@ int main(void)
                 cmocka_unit_test(random_ranges_agree_with_a_linear_search),
                 cmocka_unit_test(postcodes_match_as_customers_type_them),
                 cmocka_unit_test(names_keep_their_owners),
+                cmocka_unit_test(a_range_of_districts_may_run_from_one_digit_to_two),
                 cmocka_unit_test(a_code_matches_by_its_first_part),
                 cmocka_unit_test(typed_postcodes_go_where_their_numbers_belong_in_rows_and_in_lists),
         };

@@ -114,6 +114,43 @@ TerritoryPart territory_part_read(const Territory *row, Text item, Arena *arena)
         return part;
 }
 
+/* Returns the number of digits in a British district such as "B49", or 0 if the text is anything else. *ret_area gets
+ * what precedes them. */
+static size_t district_digit_count(Text written, Arena *arena, Text *ret_area)
+{
+        const TerritoryCode code = territory_code_read(written, arena);
+        if (code.district == 0 || code.district != code.key.len)
+                return 0;
+        const size_t digits = code.key.len - code.start;
+        *ret_area = (Text){ code.normal.data, code.normal.len - digits };
+        const bool has_leading_zero = digits > 1 && code.key.data[code.start] == '0';
+        return has_leading_zero ? 0 : digits;
+}
+
+/* Splits "B1-B49" into "b1-b9" and "b10-b49", whose bounds have equal lengths. Returns false for any other item. */
+static bool district_range_split(Text item, Arena *arena, Text ret[static 2])
+{
+        if (!char_is_letter(item.data[0]))
+                return false;
+        Text high = name_normalize_and_fold_case(arena, item), low, low_area = TEXT_NONE, high_area = TEXT_NONE;
+        if (!text_split(&high, '-', &low) || !high.data)
+                return false;
+        if (district_digit_count(low, arena, &low_area) != 1 || district_digit_count(high, arena, &high_area) != 2)
+                return false;
+        if (!text_equal(low_area, high_area))
+                return false;
+        ret[0] = arena_join(arena, text_trim(low), TEXT("-"), low_area, TEXT("9"));
+        ret[1] = arena_join(arena, low_area, TEXT("10-"), text_trim(high));
+        return true;
+}
+
+bool territory_item_is_district_range(Text item)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(SCRATCH_BYTES);
+        Text ranges[2];
+        return district_range_split(item, scratch, ranges);
+}
+
 int territory_part_compare_precedence(const TerritoryPart *a, const TerritoryPart *b)
 {
         const int by_width = (a->width > b->width) - (a->width < b->width), by_kind = (int)a->kind - (int)b->kind;
@@ -147,6 +184,20 @@ static bool is_only_literal(const TerritoryIndex *index, const TerritoryPart *pa
                (part->kind == PART_NAME || (is_code && !name_index_find(index->patterns, part->written).data));
 }
 
+/* The item itself stays in the index too, so that it still matches its own text. */
+static void district_ranges_add(TerritoryIndex *index, const Territory *row, Text item, Arena *arena)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(SCRATCH_BYTES);
+        Text ranges[2];
+        if (!district_range_split(item, scratch, ranges))
+                return;
+        for (size_t i = 0; i < COUNT_OF(ranges); i++) {
+                TerritoryPart *part = &index->parts[index->count++];
+                *part = territory_part_read(row, ranges[i], arena);
+                part->written = item;
+        }
+}
+
 void roster_index_territories(Roster *roster, Arena *arena)
 {
         const Territory *const end = roster->territories + roster->territory_count;
@@ -156,7 +207,7 @@ void roster_index_territories(Roster *roster, Arena *arena)
         for (const Territory *row = roster->territories; row < end; row++) {
                 name_index_add(index->patterns, row->pattern, row->pattern);
                 for (Text rest = row->pattern, item; territory_item_next(&rest, &item);)
-                        items++;
+                        items += territory_item_is_district_range(item) ? 3 : 1;
         }
         index->parts = arena_array(arena, TerritoryPart, items + 1);
         for (const Territory *row = roster->territories; row < end; row++)
@@ -165,6 +216,7 @@ void roster_index_territories(Roster *roster, Arena *arena)
                         index->has_ranges |= part.kind == PART_RANGE;
                         if (!is_only_literal(index, &part))
                                 index->parts[index->count++] = part;
+                        district_ranges_add(index, row, item, arena);
                 }
         qsort(index->parts, index->count, sizeof(TerritoryPart), part_order);
         parts_link_to_further_reaching(index->parts, index->count);

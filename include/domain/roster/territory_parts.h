@@ -40,6 +40,9 @@ typedef struct TerritoryIndex {
 
 /* Takes the next item from the front of a row's pattern. Returns false if there is none left. */
 bool territory_item_next(Text *rest, Text *ret);
+/* Returns whether the item is a range of British districts from one digit to two, such as "B1-B49". The index has two
+ * ranges for it. Other bounds of unequal length make no range: "1000-19999" may have lost a leading zero. */
+bool territory_item_is_district_range(Text item);
 TerritoryPart territory_part_read(const Territory *row, Text item, Arena *arena);
 
 static inline bool territory_part_is_whole_row(const TerritoryPart *part)

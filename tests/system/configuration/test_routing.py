@@ -134,10 +134,10 @@ def test_postcodes_reach_their_rep_as_customers_type_them(env: Env):
 
 
 def test_what_only_looks_like_a_range_gets_a_warning(env: Env):
-    for item in "BD1-BD15", "AB31-38", "40000 to 49999", "1 \u2013 15", "89-80", "DE 10000-19999", "80..89", "LS1 LS2", "80-89*", "W1A-W14":
+    for item in "BD1-BA15", "AB31-38", "40000 to 49999", "1 \u2013 15", "89-80", "DE 10000-19999", "80..89", "LS1 LS2", "80-89*", "W1A-W14":
         configure(env, territories({f"North, {item}": "ana"}))
         assert f'"{item}" is read as a name' in check(env), item
-    names = "SW1A 1AA", "N1 2*", "K1A 0B1", "2A004", "0MI5g000000Xyz", "T-7", "DE 86", "EMEA-*", "01-12", "10000 \u2013 14999"
+    names = "SW1A 1AA", "N1 2*", "K1A 0B1", "2A004", "0MI5g000000Xyz", "T-7", "DE 86", "EMEA-*", "01-12", "10000 \u2013 14999", "BD1-BD15"
     configure(env, territories(dict.fromkeys(names, "ana")))
     assert "territories.csv" not in check(env)
 

@@ -23,7 +23,7 @@ static void item_warn(Loader *l, const TerritoryPart *part, const char *doubt, s
                            *count == WARNINGS_MAX ? " (further rows are not checked for this)" : "");
 }
 
-/* Returns whether the item has two numbers that a space or punctuation separates: "1000-19999", "BD1-BD15", "40000
+/* Returns whether the item has two numbers that a space or punctuation separates: "1000-19999", "AB31-38", "40000
  * to 49999". In "N1 2AB" the second number is part of the postcode, and does not count. */
 static bool has_two_numbers(Text item)
 {
@@ -44,16 +44,22 @@ static bool has_two_numbers(Text item)
         return words > 1;
 }
 
+static bool is_range(const TerritoryPart *part)
+{
+        return part->kind == PART_RANGE || territory_item_is_district_range(part->written);
+}
+
 static void malformed_ranges_check(Loader *l)
 {
         const Roster *roster = &l->config->roster;
         const TerritoryIndex *index = roster->territory_index;
         size_t warnings = 0;
         for (const TerritoryPart *part = index->parts; part < index->parts + index->count; part++)
-                if (part->kind != PART_RANGE && warnings < WARNINGS_MAX && has_two_numbers(part->written))
+                if (warnings < WARNINGS_MAX && !is_range(part) && has_two_numbers(part->written))
                         item_warn(l, part,
                                   "is read as a name, not as a range; write a range as two ascending codes of equal "
-                                  "length with a hyphen, as in 01000-19999 or BD1-BD9, BD10-BD15",
+                                  "length with a hyphen, as in 01000-19999, or as two districts of one area, as in "
+                                  "BD1-BD15",
                                   &warnings);
 }
 
@@ -182,8 +188,7 @@ static bool is_range_prefix_or_list(const TerritoryIndex *index, Text pattern)
 {
         for (const TerritoryPart *part = index->parts; part < index->parts + index->count; part++)
                 if (text_equal(part->row->pattern, pattern))
-                        return part->kind == PART_RANGE || !territory_part_is_whole_row(part) ||
-                               text_ends(pattern, TEXT("*"));
+                        return is_range(part) || !territory_part_is_whole_row(part) || text_ends(pattern, TEXT("*"));
         return false;
 }
 
