@@ -468,16 +468,25 @@ static bool may_be_heading(const void *userdata UNUSED, Text cell)
         return !char_is_digit(cell.data[0]) && !memchr(cell.data, ';', cell.len) && !memchr(cell.data, '\t', cell.len);
 }
 
-/* A row without a known heading is a title if it has one cell, or if the next row does not fit under it. */
+/* Returns whether most of the next rows do not fit under the current one. */
+static bool is_narrower_than_next_rows(const CsvReader *c, size_t rows_max)
+{
+        CsvScanner ahead = c->scan;
+        ahead.cells = NULL;
+        ahead.capacity = 0;
+        size_t rows = 0, misfits = 0;
+        for (; rows < rows_max && csv_scan_row(&ahead); rows++)
+                misfits += ahead.used > c->scan.used || (ahead.count == 1 && c->scan.used > 1);
+        return misfits * 2 > rows;
+}
+
+/* A row without a known heading is a title if it has one cell, or if the next rows do not fit under it. */
 static bool is_title(const CsvReader *c)
 {
         for (size_t i = 0; i < c->scan.used; i++)
                 if (is_heading(c, c->scan.cells[i]))
                         return false;
-        CsvScanner ahead = c->scan;
-        ahead.cells = NULL;
-        ahead.capacity = 0;
-        return c->scan.used == 1 || (csv_scan_row(&ahead) && (ahead.used > c->scan.used || ahead.count == 1));
+        return c->scan.used == 1 || is_narrower_than_next_rows(c, 1) || is_narrower_than_next_rows(c, CSV_TITLE_ROWS_MAX);
 }
 
 static bool header_scan(CsvReader *c, Text text, CsvIsHeading *test)
@@ -486,22 +495,32 @@ static bool header_scan(CsvReader *c, Text text, CsvIsHeading *test)
         return csv_scan_row(&c->scan);
 }
 
+/* Also finds a header in which no heading is known. */
+static bool unknown_header_scan(CsvReader *c, Text text)
+{
+        if (!header_scan(c, text, is_heading))
+                return false;
+        if (!is_title(c))
+                return true;
+        if (!header_scan(c, text, may_be_heading))
+                return false;
+        for (int row = 0; row < CSV_TITLE_ROWS_MAX && is_narrower_than_next_rows(c, CSV_TITLE_ROWS_MAX); row++)
+                if (!csv_scan_row(&c->scan))
+                        return false;
+        return true;
+}
+
 CsvHeader csv_header_read(Arena *arena, Text content, const CsvLayout *layout, const Setting *options)
 {
         CLEANUP(report_freep) Report *ignored = report_new();
         CsvReader c = { arena, ignored, TEXT(""), layout, setting_get(setting_get(options, "columns"), layout->name) };
         const Text text = file_decode(arena, c.file, content, ignored);
-        if (!text_is_utf8(text) || text.len == 0 || strchr("{[<", text.data[0]) || !header_scan(&c, text, is_heading) ||
-            (is_title(&c) && !header_scan(&c, text, may_be_heading)))
+        if (!text_is_utf8(text) || text.len == 0 || strchr("{[<", text.data[0]) || !unknown_header_scan(&c, text))
                 return (CsvHeader){ 0 };
         header_read(&c);
-        CsvHeader header = { c.headings, arena_array(arena, Text, c.width + 1), c.is_taken, c.width };
+        CsvHeader header = { c.headings, c.is_taken, c.width };
         for (size_t i = 0; c.places && i < layout->column_count; i++)
                 header.found_columns |= (uint32_t)(c.places[i].count > 0) << i;
-        for (int row = 0; row < CSV_TITLE_ROWS_MAX && csv_scan_row(&c.scan); row++)
-                for (size_t i = 0; i < MIN_OF(c.width, c.scan.count) && !is_decoration(&c); i++)
-                        if (header.examples[i].len == 0)
-                                header.examples[i] = c.scan.cells[i];
         return header;
 }
 

@@ -12,10 +12,12 @@
 #include "init_columns.h"
 #include "init_files.h"
 #include "init_holidays.h"
+#include "init_leavers.h"
 #include "init_people.h"
 #include "init_report.h"
 #include "init_secret.h"
 #include "init_source.h"
+#include "init_territory.h"
 #include "init_web.h"
 
 /* ---- Questions ---- */
@@ -46,9 +48,13 @@ static const InitQuestion HOURS = { "hours", "Working hours for sending reminder
                                     "hours such as \"Mo-Fr 09:00-17:00\", or always" };
 static const InitQuestion WINDOW = { "window", "Deadline for contacting the customer", is_deadline_duration,
                                      "a duration such as 24 hours or 8 working hours" };
+/* The user's tables are left out until the routes and the policy can name people in them. */
 static Config *config_load_from_answers(InitRun *x)
 {
-        return init_config_try_load(x->q, &x->answers);
+        InitAnswers a = x->answers;
+        if (!a.has_rep)
+                a.people = a.territories = TEXT_NONE;
+        return init_config_try_load(x->q, &a);
 }
 
 static bool registry_options_read(InitRun *x)
@@ -135,7 +141,8 @@ static bool people_check_and_warnings_print(InitRun *x)
 {
         if (!init_people_check(x->q, &x->answers, &x->preview.warnings))
                 return false;
-        init_unused_columns_print(&x->prompt, &x->answers);
+        init_columns_print(&x->prompt, &x->answers);
+        init_leavers_explain(&x->prompt, &x->answers, &x->preview.warnings);
         init_warnings_print(x, buffer_text(&x->preview.warnings));
         return true;
 }
@@ -259,12 +266,21 @@ static void result_print(InitRun *x, Text files)
         init_warnings_print(x, last_warnings);
 }
 
+static bool tables_ask(InitRun *x)
+{
+        if (!init_columns_ask(x) || !init_date_order_ask(&x->prompt, &x->answers))
+                return false;
+        const Roster roster = init_roster_read(x->config, &x->answers, clock_wall(), x->q->arena);
+        return !x->answers.territories.data || init_territory_ask(x, &roster, true);
+}
+
 static bool all_questions_ask(InitRun *x)
 {
-        if (!kafka_ask(x) || !init_source_ask(x))
+        if (!kafka_ask(x) || !init_source_ask(x) || !tables_ask(x) || !init_source_value_ask(x))
                 return false;
         if (!init_people_ask(&x->prompt, x->config, &x->answers))
                 return false;
+        x->answers.has_rep = true;
         if (!init_channel_ask(&x->prompt, &x->answers) || !init_chat_names_ask(&x->prompt, &x->answers))
                 return false;
         if (!time_zone_and_hours_ask(x) || !deadline_ask(x))
@@ -287,6 +303,7 @@ void command_init(Request *q, const InitArgs *a, const ClientOptions *options)
                         .rep = TEXT("rep@localhost"),
                         .manager = TEXT("manager@localhost"),
                         .listen = is_container ? TEXT("0.0.0.0:8080") : TEXT("127.0.0.1:8080"),
+                        .table_options = arena_new_of(arena, Setting),
                         .has_mail = true,
                         .smtp = TEXT("smtp://localhost:25"),
                         .from = TEXT("closedloop@localhost"),

@@ -1,38 +1,64 @@
 #include "init_columns.h"
 
+#include "base/clock.h"
 #include "config/roster_load.h"
-#include "detect/sample.h"
-#include "files/csv_scan.h"
-#include "text/sink.h"
 
-typedef struct ColumnQuestion {
+/* When init asks for a column that the daemon's reader does not find by its heading. */
+typedef enum AskWhen {
+        ASK_IF_GUESSED, /* Some column looks like it. */
+        ASK_IF_UNUSED,  /* Any column is still unused. */
+        ASK_ALWAYS,     /* It may share its column with another. */
+} AskWhen;
+
+typedef struct ListQuestion {
         ListId list;
         size_t column;
+        ColumnMeaning meaning;
+        AskWhen when;
         const char *content;
-        bool may_share; /* The column may use a heading that another column already uses. */
-} ColumnQuestion;
+} ListQuestion;
 
-static const ColumnQuestion QUESTIONS[] = {
-        { LIST_PEOPLE, PERSON_ID, "a unique ID without spaces, such as the employee number or the email address" },
-        { LIST_PEOPLE, PERSON_NAME, "the name (for first and last name, enter both numbers)" },
-        { LIST_PEOPLE, PERSON_EMAIL, "the email address", .may_share = true },
-        { LIST_PEOPLE, PERSON_MANAGER, "the manager's ID, name or email address" },
-        { LIST_TERRITORIES, TERRITORY_PATTERN, "the territory, as it appears in the responses" },
-        { LIST_TERRITORIES, TERRITORY_OWNER, "the owner's ID, name or email address" },
+/* The people's IDs, names and addresses come first, because the columns that name a person are found by them. */
+static const ListQuestion QUESTIONS[] = {
+        { LIST_PEOPLE, PERSON_ID, MEANING_PERSON_ID, ASK_ALWAYS,
+          "a unique ID without spaces, such as the employee number or the email address" },
+        { LIST_PEOPLE, PERSON_NAME, MEANING_PERSON_NAME, ASK_IF_UNUSED,
+          "the name (for first and last name, enter both numbers)" },
+        { LIST_PEOPLE, PERSON_EMAIL, MEANING_EMAIL, ASK_ALWAYS, "the email address" },
+        { LIST_PEOPLE, PERSON_MANAGER, MEANING_MANAGER, ASK_IF_UNUSED, "the manager's ID, name or email address" },
+        { LIST_PEOPLE, PERSON_UNTIL, MEANING_LEAVING_DATE, ASK_IF_GUESSED,
+          "the leaving date, after which a person gets no more cases" },
+        { LIST_PEOPLE, PERSON_PHONE, MEANING_PHONE, ASK_IF_GUESSED, "the work phone number" },
+        { LIST_PEOPLE, PERSON_UNIT, MEANING_UNIT, ASK_IF_GUESSED,
+          "the person's unit for reports, such as their region" },
+        { LIST_TERRITORIES, TERRITORY_PATTERN, MEANING_TERRITORY, ASK_ALWAYS,
+          "the territory, as it appears in the responses" },
+        { LIST_TERRITORIES, TERRITORY_OWNER, MEANING_OWNER, ASK_ALWAYS, "the owner's ID, name or email address" },
 };
 
 static const ListId TABLES[] = { LIST_PEOPLE, LIST_TERRITORIES };
 
 /* ---- The option `columns` ---- */
 
+static Text list_content(const InitAnswers *a, ListId list)
+{
+        return list == LIST_PEOPLE ? a->people : a->territories;
+}
+
 /* Returns the group for this list in the option `columns`, and creates it if necessary. Even an empty group stops
  * the loader's warning about extra columns. */
 static Setting *list_mapping_ensure(InitAnswers *a, ListId list, Arena *arena)
 {
-        if (!a->columns)
-                a->columns = setting_add(arena, arena_new_of(arena, Setting), TEXT("columns"), SETTING_GROUP);
-        return setting_child(a->columns, list_name(list))
-                       ?: setting_add(arena, a->columns, text_from(list_name(list)), SETTING_GROUP);
+        Setting *columns = setting_child(a->table_options, "columns")
+                                   ?: setting_add(arena, a->table_options, TEXT("columns"), SETTING_GROUP);
+        return setting_child(columns, list_name(list))
+                       ?: setting_add(arena, columns, text_from(list_name(list)), SETTING_GROUP);
+}
+
+/* Returns NULL if nothing is mapped. */
+static const Setting *list_mapping(const InitAnswers *a, ListId list)
+{
+        return setting_get(setting_get(a->table_options, "columns"), list_name(list));
 }
 
 /* Maps a heading to a column. A second heading for the same column turns the setting into a list. */
@@ -53,40 +79,31 @@ static void column_heading_add(InitAnswers *a, ListId list, size_t column, Text 
 static CsvHeader list_header_read(const InitAnswers *a, ListId list, Arena *arena)
 {
         const CsvLayout layout = roster_layout(list);
-        const Text content = list == LIST_PEOPLE ? a->people : a->territories;
-        return content.data ? csv_header_read(arena, content, &layout, a->columns ? a->columns->parent : NULL)
-                            : (CsvHeader){ 0 };
+        const Text content = list_content(a, list);
+        return content.data ? csv_header_read(arena, content, &layout, a->table_options) : (CsvHeader){ 0 };
 }
 
-static Text headings_menu_text(const CsvHeader *header, Arena *arena)
+bool init_list_has_column(const InitAnswers *a, ListId list, size_t column)
 {
-        Buffer b = buffer_in(arena);
-        for (size_t i = 0; i < header->count; i++)
-                if (header->headings[i].len > 0)
-                        buffer_putf(&b, "\n  %2zu  %-28s  %s", i + 1,
-                                    arena_text(arena, sink_terminal(arena, header->headings[i])).data,
-                                    sample_example_text(arena, header->examples[i]));
-        return buffer_text(&b);
+        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
+        return list_header_read(a, list, scratch).found_columns >> column & 1;
 }
 
-static Text unused_headings_text(const CsvHeader *header, Arena *arena)
+static void list_profile_read(InitAnswers *a, ListId list, Arena *arena)
 {
-        Buffer b = buffer_in(arena);
-        for (size_t i = 0; i < header->count; i++)
-                if (!header->is_taken[i] && header->headings[i].len > 0)
-                        buffer_putf(&b, "%s%s", b.len > 0 ? ", " : "", report_quote(arena, header->headings[i]));
-        return buffer_text(&b);
+        CLEANUP(report_freep) Report *ignored = report_new();
+        const CsvHeader header = list_header_read(a, list, arena);
+        a->tables[list] = (InitTable){ list_name(list), { arena } };
+        if (header.count > 0)
+                a->tables[list].profile = table_profile_read(arena, TEXT(""), list_content(a, list), &header, ignored);
 }
 
-/* Returns the heading that `given` names by its text or its column number, or TEXT_NONE if there is none. */
-static Text heading_find(const CsvHeader *header, Text given)
+Roster init_roster_read(const Config *config, const InitAnswers *a, WallTime now, Arena *arena)
 {
-        int64_t number;
-        for (size_t i = 0; i < header->count && given.len > 0; i++)
-                if (csv_heading_equal(header->headings[i], given))
-                        return header->headings[i];
-        const bool is_number = text_integer(given, &number) && number >= 1 && (size_t)number <= header->count;
-        return is_number && header->headings[number - 1].len > 0 ? header->headings[number - 1] : TEXT_NONE;
+        const Text lists[LIST_MAX] = { [LIST_PEOPLE] = a->people, [LIST_TERRITORIES] = a->territories };
+        Config mapped = *config;
+        mapped.tree = &(ConfigTree){ .main = a->table_options };
+        return config_roster_read(&mapped, lists, TEXT_NONE, now, arena);
 }
 
 /* ---- Flags ---- */
@@ -112,83 +129,97 @@ static bool column_flag_apply(Request *q, InitAnswers *a, Text flag)
                                     "--column %s is not a known column; write it as people.id=HEADING or "
                                     "territories.owner=HEADING, using a column from docs/configuration/people.md",
                                     report_quote(q->arena, flag));
-        const CsvHeader header = list_header_read(a, list, q->arena);
-        const Text heading = text_is(given, "-") && header.count > 0 ? given : heading_find(&header, given);
-        if (!heading.data)
-                return request_fail(q, ERROR_USAGE, "--column %s requires a --%s file with that heading%s" TEXT_F,
-                                    report_quote(q->arena, flag), list_name(list),
-                                    header.count > 0 ? "; the file has these columns:" : "",
-                                    TEXT_ARG(headings_menu_text(&header, q->arena)));
-        column_heading_add(a, list, column, heading, q->arena);
+        if (!text_is(given, "-") || a->tables[list].profile.count == 0) {
+                const TableColumn *found = init_flag_column_find(q, &a->tables[list], flag, given);
+                if (!found)
+                        return false;
+                given = found->heading;
+        }
+        column_heading_add(a, list, column, given, q->arena);
         return true;
 }
 
 /* ---- Questions ---- */
 
-/* Maps the headings in the user's answer to the question's column. The answer is one heading, or several column
- * numbers. Returns false, and maps nothing, if any of them is unknown. */
-static bool column_answer_apply(InitAnswers *a, const ColumnQuestion *question, const CsvHeader *header, Text answer,
-                                Arena *arena)
+static bool question_applies(const InitAnswers *a, const ListQuestion *question)
 {
-        Text *chosen = arena_array(arena, Text, answer.len + 1);
-        size_t count = (chosen[0] = heading_find(header, answer)).data != NULL;
-        for (Text rest = count > 0 ? TEXT_NONE : answer, part; text_split(&rest, ',', &part);)
-                for (Text word; text_split(&part, ' ', &word);)
-                        if (word.len > 0 && !(chosen[count++] = heading_find(header, word)).data)
-                                return false;
-        for (size_t i = 0; i < count; i++)
-                column_heading_add(a, question->list, question->column, chosen[i], arena);
-        return count > 0;
+        const InitTable *table = &a->tables[question->list];
+        const CsvColumn *column = &roster_layout(question->list).columns[question->column];
+        if (table->profile.count == 0 || init_list_has_column(a, question->list, question->column))
+                return false;
+        const bool is_declined = setting_get(list_mapping(a, question->list), column->name) != NULL;
+        if (is_declined && !column->is_required)
+                return false;
+        return question->when == ASK_ALWAYS || init_table_unused_text(table).len > 0;
 }
 
-/* Prompts for a column's heading unless it was recognised. Without a terminal, fails if the column is required.
- * *is_listed records that the file's headings have been printed. */
-static bool column_ask(InitPrompt *p, InitAnswers *a, const ColumnQuestion *question, bool *is_listed)
+static bool column_ask(InitPrompt *p, InitAnswers *a, const ListQuestion *question, ColumnGuess guess)
 {
-        Arena *arena = p->q->arena;
-        const CsvLayout layout = roster_layout(question->list);
-        const CsvColumn *column = &layout.columns[question->column];
-        const CsvHeader header = list_header_read(a, question->list, arena);
-        const bool has_choice = question->may_share || unused_headings_text(&header, arena).len > 0;
-        const bool is_open = has_choice && !setting_get(setting_get(a->columns, layout.name), column->name);
-        if (header.count == 0 || header.found_columns >> question->column & 1)
-                return true;
-        const bool may_prompt = is_open && p->is_interactive;
-        if (!column->is_required && !may_prompt)
-                return true;
-        if (!p->is_interactive)
-                return request_fail(p->q, ERROR_CONFIG,
-                                    "column \"%s\" is missing from the --%s file, so nothing was written. Add "
-                                    "--column %s.%s=HEADING for the column that contains %s. Do the same for %s, or "
-                                    "run init in a terminal. The file has these columns:" TEXT_F,
-                                    column->name, layout.name, layout.name, column->name, question->content,
-                                    question->list == LIST_PEOPLE ? "name, email and manager" : "the other columns",
-                                    TEXT_ARG(headings_menu_text(&header, arena)));
-        if (!*is_listed)
-                fprintf(stderr, "The %s file has these columns:" TEXT_F "\n", layout.name,
-                        TEXT_ARG(headings_menu_text(&header, arena)));
-        *is_listed = true;
-        /* The user has seen the extra columns, so the loader need not warn about them. */
-        (void)list_mapping_ensure(a, question->list, arena);
-        const Text none = column->is_required ? TEXT("") : TEXT("none");
-        for (Text answer;
-             prompt_line(p, arena_textf(arena, "Which column contains %s?", question->content).data, none, &answer);) {
-                if ((none.len > 0 && text_equal(answer, none)) ||
-                    column_answer_apply(a, question, &header, answer, arena))
-                        return true;
-                fprintf(stderr, "Please enter a column's number or heading.\n");
-        }
-        return false;
+        const CsvColumn *column = &roster_layout(question->list).columns[question->column];
+        const ColumnQuestion asked = { column->name, question->content, column->is_required, .takes_several = true };
+        InitTable *table = &a->tables[question->list];
+        ColumnChoice choice;
+        if (!init_column_choose(p, table, &asked, guess, &choice))
+                return false;
+        for (size_t i = 0; i < choice.count; i++)
+                column_heading_add(a, question->list, question->column, choice.columns[i]->heading, p->q->arena);
+        /* If the user has seen the extra columns, the loader need not warn about them. */
+        if (table->is_listed)
+                (void)list_mapping_ensure(a, question->list, p->q->arena);
+        return true;
 }
 
-bool init_columns_ask(InitPrompt *p, InitAnswers *a)
+/* A table may name its territories under the standard heading, and list their postcodes in another column. */
+static bool territories_match_no_response(const ListQuestion *question, const InitAnswers *a,
+                                          const ColumnEvidence *evidence)
 {
-        bool is_listed[LIST_MAX] = { 0 };
-        for (size_t i = 0; i < p->args->column.count; i++)
-                if (!column_flag_apply(p->q, a, p->args->column.texts[i]))
+        if (question->meaning != MEANING_TERRITORY || setting_get(list_mapping(a, LIST_TERRITORIES), "territory"))
+                return false;
+        return !territory_field_find(evidence->sample, evidence->plan, evidence->roster, evidence->now).leaf;
+}
+
+static bool column_guess_and_ask(InitRun *x, const ListQuestion *question)
+{
+        InitAnswers *a = &x->answers;
+        const TableProfile *profile = &a->tables[question->list].profile;
+        const bool applies = question_applies(a, question);
+        if (!applies && question->meaning != MEANING_TERRITORY)
+                return true;
+
+        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
+        const WallTime now = clock_wall();
+        const Roster roster = init_roster_read(x->config, a, now, scratch);
+        const ColumnEvidence evidence = { &roster, &x->input.sample, &x->source, now };
+        if (!applies && !territories_match_no_response(question, a, &evidence))
+                return true;
+        const ColumnGuess guess = column_guess(profile, question->meaning, &evidence);
+        const bool needs_guess = !applies || question->when == ASK_IF_GUESSED;
+        if (needs_guess && guess.certainty == CERTAINTY_NONE)
+                return true;
+        if (guess.certainty == CERTAINTY_POSSIBLE && question->meaning == MEANING_LEAVING_DATE &&
+            !x->prompt.is_interactive)
+                a->possible_leaving_date = guess.columns[0]->heading;
+        return column_ask(&x->prompt, a, question, guess);
+}
+
+bool init_columns_ask(InitRun *x)
+{
+        Request *q = x->q;
+        InitAnswers *a = &x->answers;
+        if (!init_table_file_read(q, x->args->people, &a->people) ||
+            !init_table_file_read(q, x->args->territories, &a->territories))
+                return false;
+        for (size_t i = 0; i < COUNT_OF(TABLES); i++)
+                list_profile_read(a, TABLES[i], q->arena);
+        for (size_t i = 0; i < x->args->column.count; i++)
+                if (!column_flag_apply(q, a, x->args->column.texts[i]))
                         return false;
+        /* The flags have changed which columns are taken. */
+        for (size_t i = 0; i < COUNT_OF(TABLES) && x->args->column.count > 0; i++)
+                list_profile_read(a, TABLES[i], q->arena);
+
         for (size_t i = 0; i < COUNT_OF(QUESTIONS); i++)
-                if (!column_ask(p, a, &QUESTIONS[i], &is_listed[QUESTIONS[i].list]))
+                if (!column_guess_and_ask(x, &QUESTIONS[i]))
                         return false;
         return true;
 }
@@ -196,34 +227,50 @@ bool init_columns_ask(InitPrompt *p, InitAnswers *a)
 bool init_chat_column_ask(InitPrompt *p, InitAnswers *a, const char *help)
 {
         const char *content = arena_textf(p->q->arena, "the chat ID for mentions, which is %s", help).data;
-        return column_ask(p, a, &(ColumnQuestion){ LIST_PEOPLE, PERSON_CHAT_NAME, content }, &(bool){ false });
+        const ListQuestion question = { LIST_PEOPLE, PERSON_CHAT_NAME, MEANING_NONE, ASK_IF_UNUSED, content };
+        return !question_applies(a, &question) || column_ask(p, a, &question, (ColumnGuess){ 0 });
 }
+
+/* ---- Results ---- */
 
 Text init_table_copy(Arena *arena, const InitAnswers *a, ListId list, Text file, Report *report)
 {
         const CsvLayout layout = roster_layout(list);
-        const Text content = list == LIST_PEOPLE ? a->people : a->territories;
+        const Text content = list_content(a, list);
         if (!content.data)
                 return TEXT_NONE;
         CsvTable left_out = { 0 };
-        const Setting *options = a->columns ? a->columns->parent : NULL;
-        const Text copy = csv_copy_used_columns(arena, file, content, &layout, options, report, &left_out);
+        const Text copy = csv_copy_used_columns(arena, file, content, &layout, a->table_options, report, &left_out);
         for (size_t i = 0; i < left_out.count; i++)
                 report_warning(report, file, left_out.rows[i].line, "%s (the row is not copied)",
                                left_out.rows[i].fault);
         return copy.data ? copy : content;
 }
 
-void init_unused_columns_print(InitPrompt *p, const InitAnswers *a)
+static void list_mapping_print(const InitPrompt *p, const InitAnswers *a, ListId list)
+{
+        const Setting *mapping = list_mapping(a, list);
+        if (!mapping || !mapping->first)
+                return;
+        fprintf(p->out, "\nColumns of the %s file that are read under another name (see --column):\n", list_name(list));
+        for (const Setting *column = mapping->first; column; column = column->next) {
+                fprintf(p->out, "  %-10.*s ", TEXT_ARG(column->name));
+                for (const Setting *item = NULL; (item = setting_item(column, item));)
+                        fprintf(p->out, " %s",
+                                text_is(item->text, "-") ? "none" : report_quote(p->q->arena, item->text));
+                fputc('\n', p->out);
+        }
+}
+
+void init_columns_print(const InitPrompt *p, const InitAnswers *a)
 {
         for (size_t i = 0; i < COUNT_OF(TABLES); i++) {
-                const char *name = list_name(TABLES[i]);
+                /* A mapping may have freed a column that has a standard heading. */
                 const CsvHeader header = list_header_read(a, TABLES[i], p->q->arena);
-                const Text unused = unused_headings_text(&header, p->q->arena);
-                if (unused.len > 0)
-                        fprintf(p->out,
-                                "Unused columns, which are not copied to %s.csv: %s.\n"
-                                "To use one, run init with --column %s.COLUMN=HEADING.\n",
-                                name, unused.data, name);
+                const InitTable *table = &a->tables[TABLES[i]];
+                for (size_t j = 0; j < MIN_OF(header.count, table->profile.count); j++)
+                        table->profile.columns[j].is_taken = header.is_taken[j];
+                list_mapping_print(p, a, TABLES[i]);
+                init_table_unused_print(p, table, "COLUMN");
         }
 }

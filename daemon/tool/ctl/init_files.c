@@ -106,6 +106,17 @@ static Text people_csv_text(Arena *arena, const InitAnswers *a)
         return buffer_text(&b);
 }
 
+static void table_options_put(Buffer *b, const InitAnswers *a)
+{
+        if (!a->table_options || !a->table_options->first)
+                return;
+        buffer_put_literal(
+                b, "# How your CSV files are read. The option columns maps the standard columns to your headings.\n");
+        for (const Setting *option = a->table_options->first; option; option = option->next)
+                setting_write(option, false, 0, b);
+        buffer_put_char(b, '\n');
+}
+
 static void kafka_put(Buffer *b, const InitAnswers *a)
 {
         Arena *arena = b->arena;
@@ -276,11 +287,7 @@ static Text main_config_text(Arena *arena, const InitAnswers *a)
                             conf_quote(arena, a->holidays));
         buffer_putf(&b, "operators = [ %s ];    # people who are notified of problems with the service\n\n",
                     conf_quote(arena, manager_id(arena, a)));
-        if (a->columns) {
-                buffer_put_literal(&b, "# Maps the standard columns to the headings in your CSV files.\n");
-                setting_write(a->columns, false, 0, &b);
-                buffer_put_char(&b, '\n');
-        }
+        table_options_put(&b, a);
         kafka_put(&b, a);
         channels_put(&b, a);
         if (a->certificate.chain.data)

@@ -5,6 +5,7 @@
 #include "commands/request.h"
 #include "config/certificate.h"
 #include "config/setting.h"
+#include "init_table.h"
 
 #define INIT_CERTIFICATE_FILE "tls-certificate.pem"
 
@@ -24,8 +25,12 @@ typedef struct InitAnswers {
         Text threat_rule; /* The condition for a threat to leave; absent if no comment is mapped. */
         Text wish_rule;   /* The condition for a request for a call; absent if contact_me is not mapped. */
         Text rep, manager; /* "Name <address>" */
+        bool has_rep;      /* They are the user's answers, and no longer the defaults. */
         Text people, territories; /* the contents of the user's files; absent: not given */
-        Setting *columns; /* The option `columns`, as the only child of its parent; NULL if no heading needs a mapping. */
+        InitTable tables[LIST_MAX]; /* The columns of those two files. */
+        Setting *table_options;     /* The group of the options `columns` and `date_order`, as far as they are needed. */
+        Text possible_leaving_date; /* The heading of an unused column that nobody could be asked about; may be absent. */
+        bool has_ambiguous_dates; /* The staff list needs date_order, and nobody could be asked. */
         /* The chat IDs for mentions. Both are absent if the channel has no mentions, or if `people` is given. */
         Text rep_chat_name, manager_chat_name;
         Text rep_id, manager_id; /* Their IDs in the `people` file. If absent, the IDs are derived from the email addresses. */

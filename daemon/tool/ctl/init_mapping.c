@@ -35,16 +35,15 @@ static bool path_option_read(MappingDialog *x, const char *option, Text given, c
         return !problem || request_fail(x->q, ERROR_REFUSED, "--%s: %s", option, problem);
 }
 
-/* Prompts until the user chooses a field that has values. `none` is the answer that chooses nothing and leaves *ret
- * unchanged; it is empty if a choice is required. */
-static bool sample_field_ask(MappingDialog *x, const char *prompt, Text none, const SampleLeaf **ret)
+bool init_field_ask(InitPrompt *p, const ResponseSample *s, const char *prompt, bool is_required,
+                    const SampleLeaf **leaf)
 {
-        for (Text answer; prompt_line(x->prompt, prompt, none, &answer);) {
-                const SampleLeaf *leaf = NULL;
-                if (none.len > 0 && text_equal(answer, none))
-                        return true;
-                if (!sample_find_chosen_leaf(x->sample, answer, &leaf) && leaf->filled > 0) {
-                        *ret = leaf;
+        const Text fallback = *leaf ? (*leaf)->path : text_from(is_required ? "" : "none");
+        for (Text answer; prompt_line(p, prompt, fallback, &answer);) {
+                const SampleLeaf *chosen = NULL;
+                const bool is_none = !is_required && text_is(answer, "none");
+                if (is_none || (!sample_find_chosen_leaf(s, answer, &chosen) && chosen->filled > 0)) {
+                        *leaf = chosen;
                         return true;
                 }
                 fprintf(stderr, "Please choose a field that has a value in the sample.\n");
@@ -68,7 +67,8 @@ static bool score_choose(MappingDialog *x, const SampleLeaf **ret)
         if (!x->prompt->is_interactive)
                 return request_fail(x->q, ERROR_USAGE, "%s; choose one with --score PATH:%s", problem, list);
         fprintf(stderr, "In the sample, %s:%s\n", problem, list);
-        return sample_field_ask(x, "Which field is the score? Enter its number or path", TEXT(""), ret);
+        *ret = NULL;
+        return init_field_ask(x->prompt, x->sample, "Which field is the score? Enter its number or path", true, ret);
 }
 
 static bool missing_field_ask(MappingDialog *x, FieldId field, const char *name)
@@ -79,7 +79,7 @@ static bool missing_field_ask(MappingDialog *x, FieldId field, const char *name)
         const LeafList choices = sample_menu_leaves(s);
         fprintf(stderr, "In the sample, no field looks like the %s:%s\n", name, leaves_menu_text(s->arena, choices));
         Text prompt = arena_textf(s->arena, "Which field is the %s? Enter its number or path", name);
-        return sample_field_ask(x, prompt.data, TEXT("none"), &x->source->chosen[field]);
+        return init_field_ask(x->prompt, s, prompt.data, false, &x->source->chosen[field]);
 }
 
 /* Determines the score's scale. A wrong scale alerts for everybody or nobody, so without a terminal a scale that the
@@ -286,19 +286,7 @@ bool init_mapping_ask(InitPrompt *prompt, ResponseSample *s, SourcePlan *source,
         return true;
 }
 
-static bool territory_ask(MappingDialog *x)
-{
-        if (!missing_field_ask(x, FIELD_TERRITORY, "territory"))
-                return false;
-        return source_plan_leaf(x->source, FIELD_TERRITORY) ||
-               request_fail(x->q, ERROR_USAGE,
-                            "--territories requires the field that contains the territory; choose it with --territory "
-                            "PATH%s%s",
-                            x->sample->count > 0 ? ":" : "",
-                            leaves_menu_text(x->q->arena, sample_menu_leaves(x->sample)));
-}
-
-bool init_ids_and_territory_ask(InitPrompt *prompt, ResponseSample *s, const Source *loaded, SourcePlan *source)
+bool init_ids_ask(InitPrompt *prompt, ResponseSample *s, const Source *loaded, SourcePlan *source)
 {
         MappingDialog x = { prompt->q, prompt, s, source };
         /* This is set only now, so that the user is first asked for a real customer ID. */
@@ -308,10 +296,7 @@ bool init_ids_and_territory_ask(InitPrompt *prompt, ResponseSample *s, const Sou
         if (!loaded->place_of[FIELD_CUSTOMER] && !missing_field_ask(&x, FIELD_CUSTOMER, "customer ID"))
                 return false;
         const bool may_have_phone = !loaded->place_of[FIELD_PHONE] && source->detected.possible_phone;
-        if (may_have_phone && !missing_field_ask(&x, FIELD_PHONE, "customer's phone number"))
-                return false;
-        const bool needs_territory = !loaded->place_of[FIELD_TERRITORY] && prompt->args->territories.data;
-        return !needs_territory || territory_ask(&x);
+        return !may_have_phone || missing_field_ask(&x, FIELD_PHONE, "customer's phone number");
 }
 
 /* ---- The account's value ---- */

@@ -5,13 +5,17 @@
 #include "init_prompt.h"
 #include "setup/source_plan.h"
 
+/* Prompts until the user chooses a field that has values, or "none" unless one is required. On entry *leaf holds the
+ * default. In both, NULL stands for none. */
+bool init_field_ask(InitPrompt *p, const ResponseSample *s, const char *prompt, bool is_required, const SampleLeaf **leaf);
+
 /* Chooses the score with its scale and threshold, and detects the other fields. *ret_rule gets the condition for a
  * dissatisfied response. */
 bool init_mapping_ask(InitPrompt *prompt, ResponseSample *s, SourcePlan *source, Text *ret_rule);
 
-/* Prompts for the response ID, the customer ID and, with --territories, the territory, unless they are already
- * mapped. `loaded` is the source as planned so far. */
-bool init_ids_and_territory_ask(InitPrompt *prompt, ResponseSample *s, const Source *loaded, SourcePlan *source);
+/* Prompts for the response ID and the customer ID, unless they are already mapped. `loaded` is the source as planned
+ * so far. */
+bool init_ids_ask(InitPrompt *prompt, ResponseSample *s, const Source *loaded, SourcePlan *source);
 
 /* Maps the field with the account's revenue, and its currency and account, but only if the user chooses such a
  * field. `config` is the configuration as planned so far. */

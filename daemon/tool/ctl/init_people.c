@@ -5,34 +5,6 @@
 #include "config/syntax.h"
 #include "config/team_channel.h"
 #include "init_columns.h"
-#include "input_file.h"
-
-enum {
-        TABLE_MIB_MAX = 64
-};
-
-/* ---- Files ---- */
-
-/* Reads a whole file into *ret, converting a workbook to CSV. Without a path, *ret is unchanged. */
-static bool table_file_read(Request *q, Text path, Text *ret)
-{
-        ResponseFile file;
-        if (!path.data)
-                return true;
-        if (!input_file_open(q, path, TEXT_NONE, INPUT_READ_AGAIN, &file))
-                return false;
-        const size_t bytes = MIN_OF((size_t)file.bytes, (size_t)TABLE_MIB_MAX << 20);
-        char *data = arena_array(q->arena, char, bytes + 1);
-        const char *fault = NULL;
-        if (bytes < (size_t)file.bytes)
-                fault = arena_textf(q->arena, "it is larger than %d MiB", TABLE_MIB_MAX).data;
-        else if (fseek(file.file, 0, SEEK_SET) < 0 || fread(data, 1, bytes, file.file) < bytes)
-                fault = "it could not be read to the end";
-        else
-                *ret = (Text){ data, bytes };
-        input_file_close(&file);
-        return input_file_check(q, path, fault);
-}
 
 /* ---- The rep and the manager ---- */
 
@@ -118,11 +90,8 @@ static bool rep_and_manager_ask_from_list(InitPrompt *p, const Config *config, I
 {
         static const InitQuestion MANAGER = { "manager", "Manager to notify about problems with the service" };
         static const InitQuestion REP = { "rep", "Person who gets the cases that no territory covers" };
-        const Text lists[LIST_MAX] = { [LIST_PEOPLE] = a->people };
         const WallTime now = clock_wall();
-        Config mapped = *config;
-        mapped.tree = a->columns ? &(ConfigTree){ .main = a->columns->parent } : config->tree;
-        const StaffList s = { config_roster_read(&mapped, lists, TEXT_NONE, now, p->q->arena), now };
+        const StaffList s = { init_roster_read(config, a, now, p->q->arena), now };
         const Person *leader = manager_propose(&s, p->q->arena);
         const Person *proposed =
                 leader ? leader : catch_all_rep_propose(&s, p->args->rep.data ? person_find(&s, p->args->rep) : NULL);
@@ -148,9 +117,6 @@ bool init_people_ask(InitPrompt *p, const Config *config, InitAnswers *a)
         };
         static const InitQuestion MANAGER = { "manager", "Email address of their manager", prompt_is_mailbox,
                                               AN_ADDRESS };
-        if (!table_file_read(p->q, p->args->people, &a->people) ||
-            !table_file_read(p->q, p->args->territories, &a->territories) || !init_columns_ask(p, a))
-                return false;
         if (a->people.data)
                 return rep_and_manager_ask_from_list(p, config, a);
         return prompt_ask(p, &REP, p->args->rep, &a->rep) && prompt_ask(p, &MANAGER, p->args->manager, &a->manager);

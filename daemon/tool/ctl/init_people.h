@@ -5,8 +5,7 @@
 #include "init_files.h"
 #include "init_prompt.h"
 
-/* Reads the files of --people and --territories, and prompts for the rep and the manager. `config` is the
- * configuration as planned so far. */
+/* Prompts for the rep and the manager. `config` is the configuration as planned so far. */
 bool init_people_ask(InitPrompt *p, const Config *config, InitAnswers *a);
 
 /* Prompts for the chat IDs with which alerts mention people. Call it after the channel is chosen. */

@@ -88,11 +88,14 @@ bool init_source_ask(InitRun *x)
                 x->source.split = TEXT_NONE; /* a sample may be a whole page, but the poller produces single items */
         if (!init_mapping_ask(&x->prompt, &x->input.sample, &x->source, &x->answers.rule) || !init_config_refresh(x))
                 return false;
-        if (!init_ids_and_territory_ask(&x->prompt, &x->input.sample, x->loaded, &x->source) || !init_config_refresh(x))
-                return false;
-        if (!init_value_ask(&x->prompt, &x->input.sample, x->config, x->answers.rule, &x->source))
-                return false;
-        return init_config_refresh(x);
+        return init_ids_ask(&x->prompt, &x->input.sample, x->loaded, &x->source) && init_config_refresh(x);
+}
+
+bool init_source_value_ask(InitRun *x)
+{
+        return init_config_refresh(x) &&
+               init_value_ask(&x->prompt, &x->input.sample, x->config, x->answers.rule, &x->source) &&
+               init_config_refresh(x);
 }
 
 /* Sets up the survey webhook. Prompts only if the source is not polled and the topic may have no producer yet: in a

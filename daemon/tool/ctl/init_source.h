@@ -28,5 +28,7 @@ bool init_config_refresh(InitRun *x);
 bool init_preset_choose(InitRun *x); /* Applies --preset. Call it before the first init_config_refresh(). */
 bool init_topic_ask(InitRun *x);
 bool init_source_ask(InitRun *x); /* Reads the sample, and maps its fields. */
+/* Maps the account's value. Call it after the territory is mapped, because a postcode looks like an amount. */
+bool init_source_value_ask(InitRun *x);
 bool init_webhook_ask(InitRun *x);
 bool init_recent_alerts_ask(InitRun *x); /* Call it after the preview. */

@@ -37,6 +37,7 @@
 #define ARG_FORMATS ARG_HTML ARG(CSV, csv, NULL, OR, NO_PAGE, .about = "print the main table as CSV")
 #define ARG_DAYS ARG(DAY, from, "DAY", .about = "first day") ARG(DAY, until, "DAY", .about = "last day")
 #define OUTCOME_NAMES "recovered|partly|lost|declined|wrong-person|already-handled|duplicate|not-a-complaint|unreachable"
+#define DATE_ORDER_NAMES "day-first|month-first"
 #define WEBHOOK_SIGNATURES "typeform|tally|standard|token"
 #define PERIOD_NAMES "30-days|week|month|last-month|quarter|last-quarter|year|last-year|all"
 #define ARG_PERIOD ARG(CHOICE, period, "PERIOD", .choices = PERIOD_NAMES, .about = "default: 30-days") ARG_DAYS
@@ -505,6 +506,8 @@
           ARG(LIST, column, "TABLE.COLUMN=HEADING", \
               .about = "the heading of a column in the --people or --territories file, such as people.id=UPN; " \
                        "repeatable") \
+          ARG(CHOICE, date_order, "ORDER", .choices = DATE_ORDER_NAMES, \
+              .about = "how to read 03/04/2026 in those files, if no other date shows it") \
           ARG(TEXT, rep, "ADDRESS", .about = "the rep who calls customers that no territory covers: \"Name " \
                                              "<address>\", or an ID from --people") \
           ARG(TEXT, manager, "ADDRESS", .about = "the manager who is notified of escalations and service problems") \

@@ -54,7 +54,6 @@ const char *csv_cell_fault(const char *name, Text cell, Arena *arena);
 
 typedef struct CsvHeader {
         const Text *headings;
-        Text *examples;       /* the first value under each */
         const bool *is_taken; /* by a column of the layout */
         size_t count;
         uint32_t found_columns; /* bit n: the file has column n of the layout */
