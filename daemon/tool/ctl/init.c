@@ -8,6 +8,7 @@
 #include "calendar/zones.h"
 #include "config/syntax.h"
 #include "config/team_channel.h"
+#include "init_accounts.h"
 #include "init_channel.h"
 #include "init_columns.h"
 #include "init_files.h"
@@ -51,9 +52,7 @@ static const InitQuestion WINDOW = { "window", "Deadline for contacting the cust
 /* The user's tables are left out until the routes and the policy can name people in them. */
 static Config *config_load_from_answers(InitRun *x)
 {
-        InitAnswers a = x->answers;
-        if (!a.has_rep)
-                a.people = a.territories = TEXT_NONE;
+        const InitAnswers a = x->answers.has_rep ? x->answers : init_answers_without_tables(&x->answers);
         return init_config_try_load(x->q, &a);
 }
 
@@ -137,12 +136,14 @@ static bool deadline_ask(InitRun *x)
 
 /* ---- Preview and result ---- */
 
-static bool people_check_and_warnings_print(InitRun *x)
+static bool tables_check_and_warnings_print(InitRun *x)
 {
         if (!init_people_check(x->q, &x->answers, &x->preview.warnings))
                 return false;
         init_columns_print(&x->prompt, &x->answers);
         init_leavers_explain(&x->prompt, &x->answers, &x->preview.warnings);
+        if (!init_accounts_check(x))
+                return false;
         init_warnings_print(x, buffer_text(&x->preview.warnings));
         return true;
 }
@@ -188,6 +189,10 @@ static void alert_routing_print(const InitRun *x)
         else
                 fprintf(out, "\nAlerts go to %s by %s%s.\n", a->rep.data, label,
                         a->people.data ? ". To share them among your reps, use --territories" : "");
+        if (init_lookup_fills(&a->account_lookup, INIT_ACCOUNT_MANAGER))
+                fprintf(out,
+                        "But if the account has a manager in " INIT_ACCOUNTS_FILE ", that person gets the case%s.\n",
+                        a->territories.data ? ", and the territory's owner is informed" : "");
         fprintf(out, "If nobody reaches the customer within %s, the case escalates to %s.\n", a->window.data,
                 a->people.data && !a->lacks_managers ? "its owner's manager" : a->manager.data);
         if (a->people.data)
@@ -211,7 +216,7 @@ static bool preview_print_and_confirm(InitRun *x)
                 return false;
         if (x->input.sample.count > 0 && !init_preview_print(x))
                 return false;
-        if (!people_check_and_warnings_print(x) || !init_recent_alerts_ask(x))
+        if (!tables_check_and_warnings_print(x) || !init_recent_alerts_ask(x))
                 return false;
         alert_routing_print(x);
         setup_notes_print(x);
@@ -271,12 +276,23 @@ static bool tables_ask(InitRun *x)
         if (!init_columns_ask(x) || !init_date_order_ask(&x->prompt, &x->answers))
                 return false;
         const Roster roster = init_roster_read(x->config, &x->answers, clock_wall(), x->q->arena);
-        return !x->answers.territories.data || init_territory_ask(x, &roster, true);
+        if (!init_accounts_ask(x, &roster))
+                return false;
+        const bool needs_territory =
+                x->answers.territories.data && !init_lookup_fills(&x->answers.account_lookup, "territory");
+        return !needs_territory || init_territory_ask(x, &roster, true);
+}
+
+static bool value_ask(InitRun *x)
+{
+        const bool is_looked_up = init_lookup_fills(&x->answers.account_lookup, "value");
+        const bool has_path = x->args->value.data && !text_is(x->args->value, "none");
+        return (is_looked_up && !has_path) || init_source_value_ask(x);
 }
 
 static bool all_questions_ask(InitRun *x)
 {
-        if (!kafka_ask(x) || !init_source_ask(x) || !tables_ask(x) || !init_source_value_ask(x))
+        if (!kafka_ask(x) || !init_source_ask(x) || !tables_ask(x) || !value_ask(x))
                 return false;
         if (!init_people_ask(&x->prompt, x->config, &x->answers))
                 return false;

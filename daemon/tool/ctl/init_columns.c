@@ -45,6 +45,12 @@ static Text list_content(const InitAnswers *a, ListId list)
         return list == LIST_PEOPLE ? a->people : a->territories;
 }
 
+static CsvLayout list_layout(const InitAnswers *a, ListId list, Arena *arena)
+{
+        const CsvLayout layout = roster_layout(list);
+        return list == LIST_TERRITORIES ? init_lookup_layout(&a->territory_lookup, layout, arena) : layout;
+}
+
 /* Returns the group for this list in the option `columns`, and creates it if necessary. Even an empty group stops
  * the loader's warning about extra columns. */
 static Setting *list_mapping_ensure(InitAnswers *a, ListId list, Arena *arena)
@@ -78,7 +84,7 @@ static void column_heading_add(InitAnswers *a, ListId list, size_t column, Text 
  * the loader reports the latter. */
 static CsvHeader list_header_read(const InitAnswers *a, ListId list, Arena *arena)
 {
-        const CsvLayout layout = roster_layout(list);
+        const CsvLayout layout = list_layout(a, list, arena);
         const Text content = list_content(a, list);
         return content.data ? csv_header_read(arena, content, &layout, a->table_options) : (CsvHeader){ 0 };
 }
@@ -119,11 +125,27 @@ static bool column_find_by_key(Text key, ListId *ret_list, size_t *ret_column, A
         return false;
 }
 
+static bool region_flag_apply(Request *q, InitAnswers *a, Text flag, Text heading)
+{
+        a->territory_lookup.count = 0;
+        a->is_region_decided = true;
+        if (text_is(heading, "-"))
+                return true;
+        const TableColumn *column = init_flag_column_find(q, &a->tables[LIST_TERRITORIES], flag, heading);
+        if (column)
+                init_lookup_add_text(&a->territory_lookup, TEXT("region"), column->heading, q->arena);
+        return column != NULL;
+}
+
 static bool column_flag_apply(Request *q, InitAnswers *a, Text flag)
 {
         Text given = flag, key;
         ListId list;
         size_t column;
+        if (text_starts(flag, TEXT("accounts."))) /* See init_accounts.c. */
+                return true;
+        if (text_scan(&given, "territories.region="))
+                return region_flag_apply(q, a, flag, given);
         if (!text_split(&given, '=', &key) || !column_find_by_key(key, &list, &column, q->arena))
                 return request_fail(q, ERROR_USAGE,
                                     "--column %s is not a known column; write it as people.id=HEADING or "
@@ -202,6 +224,21 @@ static bool column_guess_and_ask(InitRun *x, const ListQuestion *question)
         return column_ask(&x->prompt, a, question, guess);
 }
 
+static bool region_ask(InitPrompt *p, InitAnswers *a)
+{
+        static const ColumnQuestion QUESTION = { "region", "the territory's region, for scores and reports by region" };
+        InitTable *table = &a->tables[LIST_TERRITORIES];
+        const ColumnGuess guess = column_guess(&table->profile, MEANING_REGION, &(ColumnEvidence){ 0 });
+        ColumnChoice choice;
+        if (a->is_region_decided || guess.certainty == CERTAINTY_NONE)
+                return true;
+        if (!init_column_choose(p, table, &QUESTION, guess, &choice))
+                return false;
+        if (choice.count > 0)
+                init_lookup_add_text(&a->territory_lookup, TEXT("region"), choice.columns[0]->heading, p->q->arena);
+        return true;
+}
+
 bool init_columns_ask(InitRun *x)
 {
         Request *q = x->q;
@@ -221,7 +258,7 @@ bool init_columns_ask(InitRun *x)
         for (size_t i = 0; i < COUNT_OF(QUESTIONS); i++)
                 if (!column_guess_and_ask(x, &QUESTIONS[i]))
                         return false;
-        return true;
+        return region_ask(&x->prompt, a);
 }
 
 bool init_chat_column_ask(InitPrompt *p, InitAnswers *a, const char *help)
@@ -235,7 +272,7 @@ bool init_chat_column_ask(InitPrompt *p, InitAnswers *a, const char *help)
 
 Text init_table_copy(Arena *arena, const InitAnswers *a, ListId list, Text file, Report *report)
 {
-        const CsvLayout layout = roster_layout(list);
+        const CsvLayout layout = list_layout(a, list, arena);
         const Text content = list_content(a, list);
         if (!content.data)
                 return TEXT_NONE;

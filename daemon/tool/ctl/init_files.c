@@ -270,6 +270,18 @@ static void no_score_rule_put(Buffer *b, const InitAnswers *a)
                                       "  { name = \"no-score\"; when = \"exists comment\"; then = \"review\"; }");
 }
 
+static void routes_put(Buffer *b, const InitAnswers *a)
+{
+        buffer_put_literal(b, "# Who owns a case. The first matching route applies.\nroutes = (\n");
+        if (init_lookup_fills(&a->account_lookup, INIT_ACCOUNT_MANAGER))
+                buffer_putf(b, "  { when = \"exists %s\"; owner = \"field:%s\";%s },\n", INIT_ACCOUNT_MANAGER,
+                            INIT_ACCOUNT_MANAGER, a->territories.data ? " inform = [ \"territory\" ];" : "");
+        buffer_putf(b, "  %s{ when = \"exists territory\"; owner = \"territory\"; },    # %s\n",
+                    a->territories.data ? "" : "# ",
+                    a->territories.data ? "see territories.csv" : "needs territories.csv (territory,owner)");
+        buffer_putf(b, "  { owner = %s; }\n);\n\n", conf_quote(b->arena, init_rep_id(b->arena, a)));
+}
+
 static Text main_config_text(Arena *arena, const InitAnswers *a)
 {
         Buffer b = buffer_in(arena);
@@ -309,31 +321,21 @@ static Text main_config_text(Arena *arena, const InitAnswers *a)
                             conf_quote(arena, a->wish_rule));
         if (a->threat_rule.data) /* threat_rule is set only if the source maps a comment. */
                 no_score_rule_put(&b, a);
-        buffer_putf(&b,
-                    "\n);\n\n"
-                    "# Who owns a case. The first matching route applies.\nroutes = (\n"
-                    "  %s{ when = \"exists territory\"; owner = \"territory\"; },    # %s\n"
-                    "  { owner = %s; }\n);\n\n",
-                    a->territories.data ? "" : "# ",
-                    a->territories.data ? "see territories.csv" : "needs territories.csv (territory,owner)",
-                    conf_quote(arena, init_rep_id(arena, a)));
+        buffer_put_literal(&b, "\n);\n\n");
+        init_lookups_put(&b, &a->account_lookup, &a->territory_lookup);
+        routes_put(&b, a);
         policy_put(&b, a->window, a->lacks_managers ? a->manager_id : TEXT("manager"));
         return buffer_text(&b);
 }
 
 /* ---- Writing ---- */
 
-/* Creates people.csv or territories.csv, unless the user's own file is already in that place. */
-static bool table_file_create(FileWriter *w, const InitAnswers *a, ListId list)
+/* Creates the copy of a user's table, unless that table is already in its place. Does nothing if none was given. */
+static bool table_copy_create(FileWriter *w, Text name, Text given, Text copy)
 {
         Arena *arena = w->q->arena;
-        const Text name = arena_textf(arena, "%s.csv", list_name(list));
-        const Text given = list == LIST_PEOPLE ? a->people : a->territories;
         if (!given.data)
-                return list != LIST_PEOPLE || file_writer_create(w, name, people_csv_text(arena, a), 0644);
-
-        CLEANUP(report_freep) Report *ignored = report_new();
-        const Text copy = init_table_copy(arena, a, list, name, ignored);
+                return true;
         Text present;
         const int r = file_read(arena, arena_join(arena, w->directory, TEXT("/"), name).data,
                                 MAX_OF(given.len, copy.len) + 1, &present);
@@ -341,12 +343,24 @@ static bool table_file_create(FileWriter *w, const InitAnswers *a, ListId list)
         return is_in_place || file_writer_create(w, name, copy, 0644);
 }
 
+static bool list_file_create(FileWriter *w, const InitAnswers *a, ListId list)
+{
+        Arena *arena = w->q->arena;
+        const Text name = arena_textf(arena, "%s.csv", list_name(list));
+        const Text given = list == LIST_PEOPLE ? a->people : a->territories;
+        if (list == LIST_PEOPLE && !given.data)
+                return file_writer_create(w, name, people_csv_text(arena, a), 0644);
+        CLEANUP(report_freep) Report *ignored = report_new();
+        return table_copy_create(w, name, given, init_table_copy(arena, a, list, name, ignored));
+}
+
 void init_table_problems_put(Buffer *b, const Report *report)
 {
         for (size_t i = 0; i < report->count; i++) {
                 const Problem *p = &report->problems[i];
+                const bool is_of_roster = text_ends(p->file, TEXT(".csv")) && !text_is(p->file, INIT_ACCOUNTS_FILE);
                 Text rest = p->message, line;
-                if (text_ends(p->file, TEXT(".csv")) && text_split(&rest, '\n', &line))
+                if (is_of_roster && text_split(&rest, '\n', &line))
                         buffer_putf(b, TEXT_F ":%u: " TEXT_F "\n", TEXT_ARG(p->file), MAX_OF(p->line, 1U),
                                     TEXT_ARG(line));
         }
@@ -393,7 +407,9 @@ static Config *config_write_and_load(FileWriter *w, const InitAnswers *a, Report
             !file_writer_create(w, arena_join(arena, TEXT("sources.d/"), a->source_name, TEXT(".conf")), a->source_text,
                                 0644))
                 return NULL;
-        if (!table_file_create(w, a, LIST_PEOPLE) || !table_file_create(w, a, LIST_TERRITORIES))
+        if (!list_file_create(w, a, LIST_PEOPLE) || !list_file_create(w, a, LIST_TERRITORIES))
+                return NULL;
+        if (!table_copy_create(w, TEXT(INIT_ACCOUNTS_FILE), a->accounts, a->accounts_copy))
                 return NULL;
         if (!file_writer_create(w, TEXT(INIT_CERTIFICATE_FILE), a->certificate.chain, 0644))
                 return NULL;
@@ -463,6 +479,14 @@ static Config *config_load_from_temporary_files(Request *q, const InitAnswers *a
         return config;
 }
 
+InitAnswers init_answers_without_tables(const InitAnswers *a)
+{
+        InitAnswers bare = *a;
+        bare.people = bare.territories = bare.accounts = TEXT_NONE;
+        bare.account_lookup = bare.territory_lookup = (InitLookup){ 0 };
+        return bare;
+}
+
 Config *init_config_try_load_with_report(Request *q, const InitAnswers *a, Report *report)
 {
         Config *config = config_load_from_temporary_files(q, a, report);
@@ -481,8 +505,8 @@ bool init_fail_no_active_people(Request *q, const InitAnswers *a, Text path)
 {
         CLEANUP(report_freep) Report *report = report_new();
         Buffer b = buffer_in(q->arena);
-        InitAnswers only_people = *a;
-        only_people.territories = TEXT_NONE;
+        InitAnswers only_people = init_answers_without_tables(a);
+        only_people.people = a->people;
         (void)config_unref(config_load_from_temporary_files(q, &only_people, report));
         init_table_problems_put(&b, report);
         return q->error == 0 &&

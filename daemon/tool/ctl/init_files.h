@@ -5,6 +5,7 @@
 #include "commands/request.h"
 #include "config/certificate.h"
 #include "config/setting.h"
+#include "init_lookup.h"
 #include "init_table.h"
 
 #define INIT_CERTIFICATE_FILE "tls-certificate.pem"
@@ -31,6 +32,11 @@ typedef struct InitAnswers {
         Setting *table_options;     /* The group of the options `columns` and `date_order`, as far as they are needed. */
         Text possible_leaving_date; /* The heading of an unused column that nobody could be asked about; may be absent. */
         bool has_ambiguous_dates; /* The staff list needs date_order, and nobody could be asked. */
+        Text accounts, accounts_copy; /* The file of --accounts, and its used columns; absent: not given. */
+        InitTable account_table;
+        InitLookup account_lookup, territory_lookup;
+        bool is_region_decided; /* A flag has chosen or declined the territories' region. */
+        Text mixed_currency_column; /* The heading of the accounts' values, if they are in several currencies. */
         /* The chat IDs for mentions. Both are absent if the channel has no mentions, or if `people` is given. */
         Text rep_chat_name, manager_chat_name;
         Text rep_id, manager_id; /* Their IDs in the `people` file. If absent, the IDs are derived from the email addresses. */
@@ -66,6 +72,8 @@ InitUrl init_url_split(Text url);
 /* Fails the request if the directory has a closedloopd.conf, or a people.csv unless may_have_people is set. */
 bool init_directory_check_no_config(Request *q, Text directory, bool may_have_people);
 
+InitAnswers init_answers_without_tables(const InitAnswers *a); /* Also without the lookups that read them. */
+
 /* Writes the files to a temporary directory, loads them and removes them. The caller releases the result. */
 Config *init_config_try_load(Request *q, const InitAnswers *a);
 /* Works like init_config_try_load(), and also leaves the loader's warnings in `report`. */
@@ -74,7 +82,7 @@ Config *init_config_try_load_with_report(Request *q, const InitAnswers *a, Repor
 /* Fails the request with the reasons why the staff list a->people, which was read from `path`, has no active person.
  * Always returns false. */
 bool init_fail_no_active_people(Request *q, const InitAnswers *a, Text path);
-/* Appends one line for each problem that the report has about a CSV file. */
+/* Appends one line for each problem that the report has about the people or the territories. */
 void init_table_problems_put(Buffer *b, const Report *report);
 
 /* Writes the files to a->directory and checks that they load. *ret_names gets their paths, separated by line feeds. */

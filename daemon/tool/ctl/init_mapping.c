@@ -337,9 +337,14 @@ static bool value_field_ask(MappingDialog *x, const Config *config, const Sample
         return false;
 }
 
-bool init_value_ask(InitPrompt *prompt, ResponseSample *s, const Config *config, Text rule, SourcePlan *source)
+bool init_currency_ask(InitPrompt *p, Text *unit)
 {
         static const InitQuestion CURRENCY = { "currency", "Currency of that value, such as EUR" };
+        return !p->is_interactive || prompt_ask(p, &CURRENCY, TEXT_NONE, unit);
+}
+
+bool init_value_ask(InitPrompt *prompt, ResponseSample *s, const Config *config, Text rule, SourcePlan *source)
+{
         MappingDialog x = { prompt->q, prompt, s, source, rule };
         const InitArgs *a = prompt->args;
         ValueColumn found = { 0 }, v = { 0 };
@@ -356,8 +361,7 @@ bool init_value_ask(InitPrompt *prompt, ResponseSample *s, const Config *config,
                 return request_fail(x.q, ERROR_REFUSED, "--value: %s", problem);
         value_column_detect_missing_settings(s, source, a->currency, &v);
         value_column_map(s, &v, source);
-        if (prompt->is_interactive && source->value.unit.len == 0 &&
-            !prompt_ask(prompt, &CURRENCY, TEXT_NONE, &source->value.unit))
+        if (source->value.unit.len == 0 && !init_currency_ask(prompt, &source->value.unit))
                 return false;
         if (!config_source(config, source_plan_name(source))->place_of[FIELD_ACCOUNT])
                 source->detected.fields[FIELD_ACCOUNT] = v.account;

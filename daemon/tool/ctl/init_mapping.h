@@ -17,6 +17,7 @@ bool init_mapping_ask(InitPrompt *prompt, ResponseSample *s, SourcePlan *source,
  * so far. */
 bool init_ids_ask(InitPrompt *prompt, ResponseSample *s, const Source *loaded, SourcePlan *source);
 
+bool init_currency_ask(InitPrompt *p, Text *unit); /* Does nothing without a terminal. */
 /* Maps the field with the account's revenue, and its currency and account, but only if the user chooses such a
  * field. `config` is the configuration as planned so far. */
 bool init_value_ask(InitPrompt *prompt, ResponseSample *s, const Config *config, Text rule, SourcePlan *source);

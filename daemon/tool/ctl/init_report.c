@@ -45,7 +45,12 @@ static void value_notes_print(const InitRun *x)
 {
         const SampleLeaf *candidate = x->source.value.candidate;
         FILE *out = x->prompt.out;
-        if (!x->source.value.leaf) {
+        if (x->config->reports.value == FIELD_ID && x->answers.accounts.data) {
+                fprintf(out,
+                        "No account value was found (--column accounts.value=HEADING), so reports show no revenue.\n");
+                return;
+        }
+        if (x->config->reports.value == FIELD_ID) {
                 fprintf(out,
                         "No account value was chosen (--value), so reports show no revenue. To add one later, put "
                         "this line in\n"
@@ -55,7 +60,7 @@ static void value_notes_print(const InitRun *x)
                         conf_quote(x->q->arena, candidate ? candidate->path : TEXT("PATH")));
                 return;
         }
-        if (x->source.value.unit.len == 0)
+        if (x->config->reports.currency.len == 0)
                 fprintf(out, "No currency was found (--currency), so amounts are shown without one.\n");
         if (!x->loaded->place_of[FIELD_ACCOUNT])
                 fprintf(out,
@@ -152,6 +157,11 @@ void init_result_print(InitRun *x, Text files)
         json_field_open(w, "unused_fields", '[');
         for (size_t i = 0; i < p->unused.count; i++)
                 json_put_text(w, p->unused.items[i]->path);
+        json_close(w, ']');
+        json_field_open(w, "lookups", '[');
+        for (size_t i = 0; i < x->config->fields.lookup_count; i++)
+                json_object(w, J_TEXT("file", x->config->fields.lookups[i].file),
+                            J_INTEGER("matched", p->lookups ? p->lookups[i].matched : 0));
         json_close(w, ']');
         json_field_open(w, "files", '[');
         fprintf(x->prompt.out, "\nCreated:\n");

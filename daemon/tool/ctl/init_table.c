@@ -106,6 +106,14 @@ static bool answer_read(const TableProfile *t, Text answer, ColumnChoice *ret)
         return choice.count > 0;
 }
 
+/* Reads an answer, and returns NULL if it suits the question. Otherwise returns what is expected. */
+static const char *answer_check(const TableProfile *t, const ColumnQuestion *question, Text answer, ColumnChoice *ret)
+{
+        if (!answer_read(t, answer, ret) || (ret->count > 1 && !question->takes_several))
+                return "a column's number or heading";
+        return question->accepts && !question->accepts(t, ret->columns[0]) ? question->expected : NULL;
+}
+
 /* On entry *choice holds the default. */
 static bool column_prompt(InitPrompt *p, InitTable *table, const ColumnQuestion *question, ColumnChoice *choice)
 {
@@ -126,12 +134,12 @@ static bool column_prompt(InitPrompt *p, InitTable *table, const ColumnQuestion 
                 if (fallback.len > 0 && text_equal(answer, fallback))
                         return true;
                 const bool is_none = !question->is_required && text_is(answer, "none");
-                if (is_none ||
-                    (answer_read(&table->profile, answer, &given) && (given.count == 1 || question->takes_several))) {
+                const char *expected = is_none ? NULL : answer_check(&table->profile, question, answer, &given);
+                if (!expected) {
                         *choice = given;
                         return true;
                 }
-                fprintf(stderr, "Please enter a column's number or heading.\n");
+                fprintf(stderr, "Please enter %s.\n", expected);
         }
         return false;
 }

@@ -19,6 +19,8 @@ typedef struct ColumnQuestion {
         const char *content;
         bool is_required;
         bool takes_several; /* The answer may name several columns. */
+        bool (*accepts)(const TableProfile *t, const TableColumn *column); /* NULL accepts any column. */
+        const char *expected; /* What `accepts` requires. */
 } ColumnQuestion;
 
 enum {

@@ -4,13 +4,6 @@
 #include "init_mapping.h"
 #include "setup/field_match.h"
 
-/* Returns the field that the source has as its territory so far, or NULL. */
-static const SampleLeaf *mapped_leaf(const InitRun *x)
-{
-        const FieldPlace *place = x->loaded->place_of[FIELD_TERRITORY];
-        return place && place->path_count > 0 ? sample_leaf_or_empty(&x->input.sample, place->paths->text) : NULL;
-}
-
 static bool territory_prompt(InitRun *x, FieldMatch match, const SampleLeaf **leaf)
 {
         const ResponseSample *s = &x->input.sample;
@@ -31,7 +24,7 @@ static bool territory_choose(InitRun *x, const Roster *roster)
         const SampleLeaf *leaf = match.certainty >= CERTAINTY_LIKELY ? match.leaf : NULL;
 
         /* A field that was found by its name stays, unless another one matches far more often. */
-        const SampleLeaf *mapped = mapped_leaf(x);
+        const SampleLeaf *mapped = source_mapped_leaf(x->loaded, FIELD_TERRITORY, s);
         if (mapped && (!leaf || match.matched <= 2 * territory_match_count(s, mapped, roster, now)))
                 return true;
 
@@ -50,7 +43,8 @@ bool init_territory_ask(InitRun *x, const Roster *roster, bool is_required)
         const ResponseSample *s = &x->input.sample;
         if (!x->source.chosen[FIELD_TERRITORY] && s->count > 0 && !territory_choose(x, roster))
                 return false;
-        if (!is_required || source_plan_leaf(&x->source, FIELD_TERRITORY) || mapped_leaf(x))
+        const bool is_mapped = source_plan_leaf(&x->source, FIELD_TERRITORY) || x->loaded->place_of[FIELD_TERRITORY];
+        if (is_mapped || !is_required)
                 return true;
         return request_fail(x->q, ERROR_USAGE,
                             "--territories requires the field that contains the territory%s; choose it with "

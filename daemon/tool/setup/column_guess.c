@@ -101,10 +101,19 @@ static size_t mostly_people(const TableProfile *t, const TableColumn *column, co
         return count_if_majority(column, some_people(t, column, evidence));
 }
 
-/* Takes the column for a table of territories, and counts the responses that it would match. */
+static size_t mostly_territories(const TableProfile *t, const TableColumn *column, const ColumnEvidence *evidence)
+{
+        size_t count = 0;
+        for (size_t row = 0; row < t->row_count; row++)
+                count += roster_covers(evidence->roster, column->values[row], evidence->now);
+        return count_if_majority(column, count);
+}
+
+/* Takes the column for a table of territories, and rates the best field by its certainty and then by its matches. A
+ * column of people may match too, because some surveys name the engineer. */
 static size_t sampled_territories(const TableProfile *t, const TableColumn *column, const ColumnEvidence *evidence)
 {
-        if (!table_column_is_mostly_distinct(t, column))
+        if (!table_column_is_mostly_distinct(t, column) || mostly_people(t, column, evidence) > 0)
                 return 0;
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         Territory *rows = arena_array(scratch, Territory, column->filled);
@@ -115,7 +124,7 @@ static size_t sampled_territories(const TableProfile *t, const TableColumn *colu
         qsort(rows, roster.territory_count, sizeof(Territory), territory_order);
         roster_index_territories(&roster, scratch);
         const FieldMatch match = territory_field_find(evidence->sample, evidence->plan, &roster, evidence->now);
-        return match.certainty >= CERTAINTY_LIKELY ? match.matched : 0;
+        return match.certainty >= CERTAINTY_LIKELY ? (size_t)match.certainty * SAMPLE_RESPONSES_MAX + match.matched : 0;
 }
 
 /* ---- Headings ---- */
@@ -125,23 +134,25 @@ typedef struct ColumnRule {
         ColumnMeaning meaning;
         Certainty certainty;
         ValueRating *rate;
-        const char *needed; /* The heading has one of these; NULL: it needs none. */
-        const char *others; /* All its other words are among these; NULL: they do not matter. */
+        const char *needed;   /* The heading has one of these; NULL: it needs none. */
+        const char *others;   /* All its other words are among these; NULL: they do not matter. */
+        const char *excluded; /* It has none of these; may be NULL. */
 } ColumnRule;
 
 #define STAFF_WORDS "employee|employees|emp|staff|personnel|payroll|worker|person|colleague|associate"
-#define ID_WORDS "id|no|nr|num|number|nummer|numero|ref|reference|code"
 #define EMAIL_WORDS "e|email|mail|address"
 #define WORK_WORDS "work|business|company|office|corporate|primary"
 #define NAME_WORDS "name|names|s|legal|" STAFF_WORDS
+#define ACCOUNT_WORDS "account|acct|company|customer|client|organi*|business|firma|kunde*|cliente|empresa"
+#define ACCOUNT_MANAGER_WORDS "account manager|account mgr|acct mgr|account owner|account executive|kam|csm|*betreuer*"
 #define DATE_WORDS "date|dt|day|of|on|actual|effective|employment|" STAFF_WORDS
 
 /* For each meaning, the first rule that finds a column applies. A rule that lists the other words keeps out headings such
  * as "Personal Email", "Emergency Phone" and "Probation End Date". */
 static const ColumnRule RULES[] = {
-        { MEANING_PERSON_ID, CERTAINTY_SURE, unique_ids, STAFF_WORDS, ID_WORDS },
+        { MEANING_PERSON_ID, CERTAINTY_SURE, unique_ids, STAFF_WORDS, IDENTIFIER_WORDS },
         { MEANING_PERSON_ID, CERTAINTY_LIKELY, unique_ids, "personal|matricul*|badge|clock|login|engineer|rep",
-          ID_WORDS },
+          IDENTIFIER_WORDS },
 
         { MEANING_PERSON_NAME, CERTAINTY_SURE, any_values, "name", "full|engineer|rep|" NAME_WORDS },
         { MEANING_PERSON_NAME, CERTAINTY_LIKELY, distinct_values, STAFF_WORDS "|engineer|rep", "member" },
@@ -155,12 +166,14 @@ static const ColumnRule RULES[] = {
           "e|user|name|contact|adresse|dienstlich|professionnel|electronico" },
 
         { MEANING_MANAGER, CERTAINTY_SURE, some_people, "manager|managers|mgr|supervisor|reports to",
-          "line|direct|immediate|reporting|reports|to|full|" NAME_WORDS "|" ID_WORDS "|" EMAIL_WORDS },
+          "line|direct|immediate|reporting|reports|to|full|" NAME_WORDS "|" IDENTIFIER_WORDS "|" EMAIL_WORDS },
         { MEANING_MANAGER, CERTAINTY_LIKELY, some_people,
           "manager|managed|supervisor|boss|lead*|reports to|reporting to|vorgesetzte*|responsable|jefe|gestor" },
 
-        { MEANING_PHONE, CERTAINTY_SURE, any_values, "mobile|mob|cell*|telephone|tel|phone", WORK_WORDS "|" ID_WORDS },
-        { MEANING_PHONE, CERTAINTY_LIKELY, any_values, "handy|mobil*|telefon*|portable|movil|celular", ID_WORDS },
+        { MEANING_PHONE, CERTAINTY_SURE, any_values, "mobile|mob|cell*|telephone|tel|phone",
+          WORK_WORDS "|" IDENTIFIER_WORDS },
+        { MEANING_PHONE, CERTAINTY_LIKELY, any_values, "handy|mobil*|telefon*|portable|movil|celular",
+          IDENTIFIER_WORDS },
 
         { MEANING_UNIT, CERTAINTY_SURE, any_values, "region", "sales|service|name|" WORK_WORDS },
         { MEANING_UNIT, CERTAINTY_LIKELY, any_values, "area|district|branch|depot|unit",
@@ -179,10 +192,27 @@ static const ColumnRule RULES[] = {
 
         { MEANING_OWNER, CERTAINTY_LIKELY, mostly_people, "owner|engineer|technician|rep|representative|assigned" },
         { MEANING_OWNER, CERTAINTY_LIKELY, mostly_people },
+        { MEANING_REGION, CERTAINTY_LIKELY, any_values, "region*|zone|division|area",
+          "sales|service|name|" WORK_WORDS },
+
+        { MEANING_ACCOUNT_NAME, CERTAINTY_LIKELY, distinct_values, "name", "trading|legal|" ACCOUNT_WORDS },
+        { MEANING_ACCOUNT_NAME, CERTAINTY_LIKELY, distinct_values, ACCOUNT_WORDS, "key" },
+        { MEANING_ACCOUNT_ID, CERTAINTY_LIKELY, unique_ids, ACCOUNT_WORDS "|id", "crm|" IDENTIFIER_WORDS },
+
+        { MEANING_ACCOUNT_MANAGER, CERTAINTY_LIKELY, some_people, ACCOUNT_MANAGER_WORDS },
+        { MEANING_ACCOUNT_MANAGER, CERTAINTY_LIKELY, mostly_people, "manager|mgr|owner|rep|representative|sales*" },
+        { MEANING_ACCOUNT_MANAGER, CERTAINTY_LIKELY, any_values, ACCOUNT_MANAGER_WORDS "|sales rep",
+          "key|account|acct|manager|mgr|owner|executive|sales|rep|name|" EMAIL_WORDS "|" IDENTIFIER_WORDS },
+        { MEANING_ACCOUNT_MANAGER, CERTAINTY_LIKELY, mostly_people, .excluded = "creat*|modif*|updat*|edit*|entered" },
+
+        { MEANING_ACCOUNT_TERRITORY, CERTAINTY_LIKELY, mostly_territories, PLACE_WORDS },
+        { MEANING_TIER, CERTAINTY_LIKELY, any_values, "tier|segment", "service|" ACCOUNT_WORDS },
 };
 
 static bool heading_fits(const ColumnRule *rule, Text words, Arena *arena)
 {
+        if (rule->excluded && words_have(words, rule->excluded))
+                return false;
         if (rule->needed && !words_have(words, rule->needed))
                 return false;
         return !rule->others || words_are_all(words, arena_textf(arena, "%s|%s", rule->needed, rule->others).data);

@@ -16,6 +16,8 @@ static bool leaf_may_be_key(const ResponseSample *s, const SourcePlan *plan, con
         return !count_is_majority_of_values(leaf, leaf->times) || count_is_majority_of_values(leaf, leaf->numbers);
 }
 
+/* ---- Territories ---- */
+
 size_t territory_match_count(const ResponseSample *s, const SampleLeaf *leaf, const Roster *roster, WallTime now)
 {
         size_t count = 0;
@@ -24,16 +26,10 @@ size_t territory_match_count(const ResponseSample *s, const SampleLeaf *leaf, co
         return count;
 }
 
-static bool leaf_is_named_as_place(const SampleLeaf *leaf)
-{
-        return words_have(leaf->words, "postcode|post code|postal*|zip*|outcode|plz|postleitzahl|cp|cep|territory|"
-                                       "region|area|district|county|state|country|city|town");
-}
-
 /* Any number falls into some range of postcodes, so a field of numbers also needs a fitting name. */
 static Certainty territory_certainty(const SampleLeaf *leaf, size_t matched)
 {
-        const bool is_named = leaf_is_named_as_place(leaf);
+        const bool is_named = words_have(leaf->words, PLACE_WORDS);
         if (matched == 0)
                 return CERTAINTY_NONE;
         if (!count_is_majority_of_values(leaf, matched))
@@ -59,5 +55,46 @@ FieldMatch territory_field_find(const ResponseSample *s, const SourcePlan *plan,
         /* A billing address matches as well as the site's. */
         if (sure_count > 1)
                 best.certainty = CERTAINTY_LIKELY;
+        return best;
+}
+
+/* ---- The keys of lookups ---- */
+
+bool words_name_id(Text words)
+{
+        return words_have(words, IDENTIFIER_WORDS);
+}
+
+bool words_name_account(Text words)
+{
+        const Referent referent = words_referent(words);
+        return referent == REFERENT_ACCOUNT || referent == REFERENT_PERSON ||
+               (referent == REFERENT_UNKNOWN && words_have(words, "id|name|acct|site|business|debtor|crm|konto"));
+}
+
+size_t key_match_count(const ResponseSample *s, const SampleLeaf *leaf, const LookupTable *table)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
+        size_t count = 0;
+        for (size_t i = 0; i < s->count; i++) {
+                const uint64_t key = lookup_key_add(LOOKUP_KEY_START, leaf->values[i], scratch);
+                count += key != 0 && lookup_table_find(table, key);
+        }
+        return count;
+}
+
+FieldMatch key_field_find(const ResponseSample *s, const SourcePlan *plan, const LookupTable *table)
+{
+        FieldMatch best = { 0 };
+        for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++) {
+                /* A count or a rating matches some account's number by chance. */
+                const bool is_bare_number = count_is_majority_of_values(leaf, leaf->numbers) &&
+                                            !words_name_account(leaf->words) && !words_name_id(leaf->words);
+                if (!leaf_may_be_key(s, plan, leaf) || is_bare_number)
+                        continue;
+                const size_t matched = key_match_count(s, leaf, table);
+                if (matched > best.matched)
+                        best = (FieldMatch){ leaf, matched, CERTAINTY_LIKELY };
+        }
         return best;
 }

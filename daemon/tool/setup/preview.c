@@ -33,10 +33,23 @@ static void flagged_response_tally(Previewer *x, Response *r)
         x->flagged_ids[p->flagged++] = r->id;
 }
 
+/* Returns whether a route finds the owner in a field of the response, such as its account manager. */
+static bool response_names_owner(const Previewer *x, Response *r)
+{
+        for (uint64_t rest = routes_owner_fields(&x->config->routes); rest != 0; rest &= rest - 1) {
+                const Text name = response_text(r, (FieldId)__builtin_ctzll(rest));
+                if (name.data && roster_has(&x->config->roster, roster_canonical_id(&x->config->roster, name), x->now))
+                        return true;
+        }
+        return false;
+}
+
 static void unknown_territory_tally(Previewer *x, Response *r)
 {
         const Text territory = response_text(r, FIELD_TERRITORY);
         if (x->config->roster.territory_count == 0 || roster_territory(&x->config->roster, territory, x->now))
+                return;
+        if (!routes_have_owner(&x->config->routes, ROUTE_OWNER_TERRITORY) || response_names_owner(x, r))
                 return;
         x->unrouted++;
         if (territory.data)
@@ -58,6 +71,7 @@ static void response_classify_and_tally(Previewer *x, size_t index)
         rules_judge(&config->rules, &r, x->sample->arena, &verdict);
         response_date(&r);
         unknown_territory_tally(x, &r);
+        lookup_previews_tally(x->p.lookups, &r);
         if (!x->shown.root || (verdict.kind == VERDICT_CALL && x->p.flagged == 0))
                 x->shown = r;
         const Text customer = response_text(&r, FIELD_CUSTOMER);
@@ -77,7 +91,7 @@ static void field_mapping_put(Buffer *b, Response *r)
                     TEXT_ARG(r->source->name));
         for (FieldId field = 0; field < r->fields->count; field++) {
                 const FieldPlace *place = r->source->place_of[field];
-                if (!place)
+                if (!place || place->path_count == 0)
                         continue;
                 const Value *value = response_value(r, field);
                 const Path *path = place->paths, *end = place->paths + place->path_count;
@@ -241,6 +255,7 @@ Preview preview_make(const Config *config, const SourcePlan *plan, const Respons
                         s,
                         now,
                         { .text = buffer_in(s->arena), .warnings = buffer_in(s->arena) } };
+        x.p.lookups = lookup_previews_new(&config->fields, s->arena);
         for (size_t i = 0; i < s->count; i++)
                 response_classify_and_tally(&x, i);
         if (x.shown.root)
@@ -253,6 +268,7 @@ Preview preview_make(const Config *config, const SourcePlan *plan, const Respons
                 buffer_putf(&x.p.text, "Used as a comment, based on its content (see --comment): " TEXT_F "\n",
                             TEXT_ARG(sink_terminal(s->arena, plan->detected.guessed_comments.items[i]->path)));
         unused_fields_list(&x, plan);
+        lookup_previews_put(x.p.lookups, &config->fields, &x.p.text, &x.p.warnings);
         if (x.p.judged + x.p.ignored > 0) {
                 counts_put(&x.p, s->count, rule);
                 alert_and_routing_warnings_add(&x);

@@ -138,6 +138,25 @@ const SampleLeaf *source_plan_leaf(const SourcePlan *plan, FieldId field)
         return leaf && leaf->path.data ? leaf : NULL;
 }
 
+void source_plan_add_custom(SourcePlan *plan, CustomField field, Arena *arena)
+{
+        plan->custom = arena_grow(arena, plan->custom, plan->custom_count, &plan->custom_capacity, sizeof(CustomField));
+        plan->custom[plan->custom_count++] = field;
+}
+
+const SampleLeaf *source_mapped_leaf(const Source *source, FieldId field, const ResponseSample *s)
+{
+        const FieldPlace *place = source->place_of[field];
+        if (!place || place->path_count == 0)
+                return NULL;
+        for (size_t i = 0; i < place->path_count; i++) {
+                const SampleLeaf *leaf = sample_leaf_or_empty(s, place->paths[i].text);
+                if (leaf->filled > 0)
+                        return leaf;
+        }
+        return sample_leaf_or_empty(s, place->paths->text);
+}
+
 bool source_plan_leaf_is_available(const SourcePlan *plan, const ResponseSample *s, const SampleLeaf *leaf)
 {
         if (leaf->is_label || leaf->owner == REFERENT_STAFF)
@@ -181,14 +200,31 @@ static void score_put(Buffer *b, const ScoreChoice *score)
         buffer_putf(b, "%s };\n", count > 0 ? " );" : "");
 }
 
+Text amount_options_text(Text unit, char decimal_mark, Arena *arena)
+{
+        Buffer b = buffer_in(arena);
+        buffer_put_literal(&b, " type = \"number\";");
+        if (unit.len > 0)
+                buffer_putf(&b, " unit = %s;", conf_quote(arena, unit));
+        if (decimal_mark)
+                buffer_putf(&b, " decimal_mark = \"%c\";", decimal_mark);
+        return buffer_text(&b);
+}
+
 static void value_put(Buffer *b, const SourcePlan *plan)
 {
-        buffer_putf(b, "    value     = { at = %s; type = \"number\";", conf_quote(b->arena, plan->value.leaf->path));
-        if (plan->value.unit.len > 0)
-                buffer_putf(b, " unit = %s;", conf_quote(b->arena, plan->value.unit));
-        if (plan->value.decimal_mark)
-                buffer_putf(b, " decimal_mark = \"%c\";", plan->value.decimal_mark);
-        buffer_put_literal(b, " };\n");
+        buffer_putf(b, "    value     = { at = %s;%s };\n", conf_quote(b->arena, plan->value.leaf->path),
+                    amount_options_text(plan->value.unit, plan->value.decimal_mark, b->arena).data);
+}
+
+static void custom_field_put(Buffer *b, const CustomField *field)
+{
+        const char *path = conf_quote(b->arena, field->leaf->path);
+        if (field->type == FIELD_TYPE_TEXT)
+                buffer_putf(b, "    %-9.*s = %s;\n", TEXT_ARG(field->name), path);
+        else
+                buffer_putf(b, "    %-9.*s = { at = %s; type = \"%s\"; };\n", TEXT_ARG(field->name), path,
+                            field_type_text(field->type));
 }
 
 /* Writes one field's mapping. Several paths are joined with the separator `join`; if that is NULL, the first path
@@ -298,6 +334,8 @@ static void remaining_fields_and_settings_put(Buffer *b, const SourcePlan *plan,
                 score_put(b, &plan->scores[i]);
         if (plan->value.leaf)
                 value_put(b, plan);
+        for (size_t i = 0; i < plan->custom_count; i++)
+                custom_field_put(b, &plan->custom[i]);
         const char *ignore = is_generic ? test_field_put_and_get_condition(b, &plan->detected) : NULL;
         if (is_generic && plan->detected.status)
                 ignore = status_field_put(b, &plan->detected, ignore);

@@ -4,6 +4,7 @@
 
 #include "detect/naming.h"
 #include "files/csv_scan.h"
+#include "values/placeholder.h"
 
 enum {
         COLUMNS_MAX = 500 /* Further columns cannot be used. */
@@ -103,4 +104,17 @@ bool table_column_is_mostly_distinct(const TableProfile *t, const TableColumn *c
         for (size_t i = 0; i < t->row_count; i++)
                 distinct += sorted[i].len > 0 && (i == 0 || !text_equal(sorted[i], sorted[i - 1]));
         return distinct * 4 >= column->filled * 3;
+}
+
+LookupTable table_column_index(const TableProfile *t, const TableColumn *column, Arena *arena)
+{
+        static const Value NO_VALUES[1];
+        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
+        LookupTable index = lookup_table_new(column->filled, 0, arena);
+        for (size_t row = 0; column->values && row < t->row_count; row++, arena_reset(scratch)) {
+                const uint64_t key = lookup_key_add(LOOKUP_KEY_START, column->values[row], scratch);
+                if (key != 0 && !placeholder_is_identity(column->values[row]))
+                        (void)lookup_table_add(&index, key, 0, NO_VALUES);
+        }
+        return index;
 }

@@ -32,7 +32,7 @@ static Text currency_find_in_text(Arena *arena, Text text)
         return TEXT_NONE;
 }
 
-static Text currency_code(Text written)
+Text currency_code(Text written)
 {
         for (size_t i = 0; i < COUNT_OF(CURRENCIES); i++)
                 if (text_is(written, CURRENCIES[i].sign) || spelling_is_one_of(written, CURRENCIES[i].words))

@@ -500,12 +500,14 @@
           ARG(TEXT, territory, "PATH", .about = "the path of the territory, such as a postcode, or none") \
           ARG(TEXT, account, "PATH", .about = "the path of the customer's account (company), or none") \
           ARG(TEXT, value, "PATH", .about = "the path of the account's value, such as its annual revenue, or none; needed for revenue figures") \
-          ARG(TEXT, currency, "NAME", .about = "the currency of that value, such as EUR; default: as in the sample") \
+          ARG(TEXT, currency, "NAME", .about = "the currency of that value, such as EUR; default: as in the sample or --accounts") \
           ARG(TEXT, people, "FILE", .about = "a CSV or .xlsx file with the columns id, name, email and manager") \
           ARG(TEXT, territories, "FILE", .about = "a CSV or .xlsx file with the columns territory and owner") \
+          ARG(TEXT, accounts, "FILE", \
+              .about = "a CSV or .xlsx file with a row for each account, and its manager or revenue") \
           ARG(LIST, column, "TABLE.COLUMN=HEADING", \
-              .about = "the heading of a column in the --people or --territories file, such as people.id=UPN; " \
-                       "repeatable") \
+              .about = "the heading of a column in one of those files, or - to leave it out: people.id=UPN, " \
+                       "territories.region=Area, accounts.match=Customer or accounts.FIELD=HEADING; repeatable") \
           ARG(CHOICE, date_order, "ORDER", .choices = DATE_ORDER_NAMES, \
               .about = "how to read 03/04/2026 in those files, if no other date shows it") \
           ARG(TEXT, rep, "ADDRESS", .about = "the rep who calls customers that no territory covers: \"Name " \

@@ -19,12 +19,18 @@ typedef enum ColumnMeaning {
         MEANING_LEAVING_DATE,
         MEANING_TERRITORY,
         MEANING_OWNER,
+        MEANING_REGION,
+        MEANING_ACCOUNT_NAME,
+        MEANING_ACCOUNT_ID,
+        MEANING_ACCOUNT_MANAGER,
+        MEANING_ACCOUNT_TERRITORY,
+        MEANING_TIER,
         MEANING_MAX,
 } ColumnMeaning;
 
 /* What a column's values are compared with. */
 typedef struct ColumnEvidence {
-        const Roster *roster; /* The people, as far as their columns are known. */
+        const Roster *roster; /* The people and territories, as far as their columns are known. */
         const ResponseSample *sample;
         const SourcePlan *plan;
         WallTime now;

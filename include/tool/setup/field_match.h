@@ -3,6 +3,7 @@
 #pragma once
 
 #include "roster/people.h"
+#include "rules/lookup.h"
 #include "setup/source_plan.h"
 
 /* How far init relies on something that it has found. */
@@ -14,6 +15,10 @@ typedef enum Certainty {
         CERTAINTY_MAX,
 } Certainty;
 
+/* Patterns for words_have(). */
+#define PLACE_WORDS "postcode|post code|postal*|zip*|outcode|plz|postleitzahl|cp|cep|territory|region|area|district|" "county|state|country|city|town"
+#define IDENTIFIER_WORDS "id|no|nr|num|number|nummer|numero|ref|reference|code"
+
 typedef struct FieldMatch {
         const SampleLeaf *leaf; /* NULL: no field matches */
         size_t matched;         /* The number of responses whose value is in the table. */
@@ -23,3 +28,11 @@ typedef struct FieldMatch {
 /* Returns the number of responses whose value has a row other than "*" in the roster's territories. */
 size_t territory_match_count(const ResponseSample *s, const SampleLeaf *leaf, const Roster *roster, WallTime now);
 FieldMatch territory_field_find(const ResponseSample *s, const SourcePlan *plan, const Roster *roster, WallTime now);
+
+/* Returns the number of responses whose value has a row in the table, which must have a key of one part. */
+size_t key_match_count(const ResponseSample *s, const SampleLeaf *leaf, const LookupTable *table);
+FieldMatch key_field_find(const ResponseSample *s, const SourcePlan *plan, const LookupTable *table);
+
+/* These take the result of words_from(). */
+bool words_name_account(Text words); /* "Trading Name", "customer_no" */
+bool words_name_id(Text words);      /* "Account No", "crmId" */

@@ -25,6 +25,13 @@ typedef enum PresetKind {
         PRESETS_POLLING,
 } PresetKind;
 
+/* A field that is not a standard one, and that a lookup or a route reads. */
+typedef struct CustomField {
+        Text name;
+        const SampleLeaf *leaf;
+        FieldType type;
+} CustomField;
+
 typedef struct SourcePlan {
         const SourcePreset *preset;
         Text topic;
@@ -48,6 +55,8 @@ typedef struct SourcePlan {
                 char decimal_mark;                  /* 0: the sample does not need one */
                 bool mixes_currencies;
         } value; /* The mapping of the account's monetary value. */
+        CustomField *custom;
+        size_t custom_count, custom_capacity;
         Detection detected;
 } SourcePlan;
 
@@ -62,6 +71,10 @@ const SampleLeaf *preset_score_leaf(const SourcePreset *preset, const ResponseSa
 Text source_plan_name(const SourcePlan *plan);
 /* Returns the leaf that the user chose for the field, or else the detected one, or NULL. */
 const SampleLeaf *source_plan_leaf(const SourcePlan *plan, FieldId field);
+void source_plan_add_custom(SourcePlan *plan, CustomField field, Arena *arena);
+/* Returns the leaf from which a loaded source reads the field: that of its first path with values. Returns NULL if the
+ * source has no path for the field. */
+const SampleLeaf *source_mapped_leaf(const Source *source, FieldId field, const ResponseSample *s);
 /* Returns true if the leaf is free for another role: it is not a score, the customer, a question's label or a field
  * about staff. */
 bool source_plan_leaf_is_available(const SourcePlan *plan, const ResponseSample *s, const SampleLeaf *leaf);
@@ -69,5 +82,8 @@ LeafList source_plan_comments(const SourcePlan *plan, Arena *arena);
 /* Returns the text of the source's configuration file. */
 Text source_plan_text(const SourcePlan *plan, const ResponseSample *s);
 
+/* Returns the settings of a field with amounts of money, each with a space before it. The unit may be empty, and the
+ * decimal mark 0. */
+Text amount_options_text(Text unit, char decimal_mark, Arena *arena);
 /* Returns the text as a quoted and escaped string in the configuration syntax. */
 const char *conf_quote(Arena *arena, Text text);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "config/csv.h"
+#include "rules/lookup.h"
 
 typedef struct TableColumn {
         Text heading, words; /* The latter as split by words_from(). */
@@ -28,3 +29,5 @@ TableColumn *table_profile_find(const TableProfile *t, Text given);
 Text table_column_example(const TableProfile *t, const TableColumn *column); /* Returns its first value, or "". */
 /* Returns whether at least three quarters of the values differ, as in a column that identifies the rows. */
 bool table_column_is_mostly_distinct(const TableProfile *t, const TableColumn *column);
+/* Returns the index that a lookup with this column as its key would have. Its rows have no values. */
+LookupTable table_column_index(const TableProfile *t, const TableColumn *column, Arena *arena);

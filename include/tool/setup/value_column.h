@@ -37,4 +37,5 @@ bool value_column_is_mostly_numeric(const ResponseSample *s, const SampleLeaf *l
 /* Sets plan->value from a completed column, so that the daemon reads the same amounts in the same unit. */
 void value_column_map(const ResponseSample *s, const ValueColumn *v, SourcePlan *plan);
 
+Text currency_code(Text written); /* Returns "EUR" for "€", and an unknown currency as it is written. */
 bool currency_equal(Text a, Text b); /* Treats a sign and its code, such as "€" and "EUR", as equal. */

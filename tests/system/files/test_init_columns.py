@@ -61,7 +61,7 @@ def unattended(env: Env, file: Path, *options, etc: str = "etc"):
     "Personalnummer;Vorname;Nachname;UPN;Vorgesetzter;Austrittsdatum;Handy;Region;Geburtstag;Gehalt",
 ])
 def test_an_hr_export_needs_no_flags_and_its_leaver_gets_no_cases(env: Env, headings: str) -> None:
-    etc, file = env.folder / "etc", survey(env)
+    etc, file = env.folder / "etc", survey(env, engineer="Ana Lima")
     done = unattended(env, file, *files(env, staff(headings)))
     assert done.returncode == 0, done
     assert copied(etc / "people.csv") == [headings.split(";")[:8], *(list(row[:8]) for row in STAFF_ROWS)]
