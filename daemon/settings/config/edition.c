@@ -5,6 +5,7 @@
  * The files are a line each: name and content in base64, a space between them. A folder's name ends with a slash, and so
  * does each of the names that are its content. */
 #include <errno.h>
+#include <stdlib.h>
 
 #include "base/base64.h"
 #include "config/loader.h"
@@ -57,12 +58,22 @@ void loader_remember_file(Loader *l, Text name, Text content)
         l->tree->files = file;
 }
 
+static int own_file_read(const Loader *l, Arena *arena, Text name, size_t bytes_max, Text *ret)
+{
+        for (const AddedFile *file = l->purpose.added; file; file = file->next)
+                if (text_equal(file->name, name)) {
+                        *ret = arena_text(arena, file->content);
+                        return 0;
+                }
+        return file_read(arena, loader_path(l, name).data, bytes_max, ret);
+}
+
 int loader_read_bytes(Loader *l, Arena *arena, Text name, size_t bytes_max, Text *ret)
 {
         Text kept_as = text_equal(name, l->main_file) ? TEXT("") : name; /* each may call it what it likes */
         (void)loader_charge_to(l, name);
         int r = l->purpose.own ? edition_file(l->purpose.edition.files, kept_as, arena, ret)
-                               : file_read(arena, loader_path(l, name).data, bytes_max, ret);
+                               : own_file_read(l, arena, name, bytes_max, ret);
         if (r == -ENOENT && !l->purpose.own && text_starts(name, TEXT("holidays/")))
                 r = shipped_file_read(arena, name, bytes_max, ret);
         if (r >= 0 && !l->purpose.own)
@@ -99,12 +110,33 @@ static int edition_folder(Loader *l, Text kept_as, FolderList *ret)
         return 0;
 }
 
+/* `prefix` is the folder's name with a slash. An added file also adds its folder. */
+static int own_folder_list(const Loader *l, Text name, Text prefix, FolderList *ret)
+{
+        FolderList list = { 0 };
+        int r = folder_list(l->scratch, loader_path(l, name).data, &list);
+        for (const AddedFile *file = l->purpose.added; file && (r >= 0 || r == -ENOENT); file = file->next) {
+                if (!text_starts(file->name, prefix))
+                        continue;
+                Text *names = arena_array(l->scratch, Text, list.count + 1);
+                for (size_t i = 0; i < list.count; i++)
+                        names[i] = list.names[i];
+                names[list.count] = text_from_offset(file->name, prefix.len);
+                list = (FolderList){ names, list.count + 1 };
+                qsort(list.names, list.count, sizeof(Text), text_order);
+                r = 0;
+        }
+        if (r >= 0)
+                *ret = list;
+        return r;
+}
+
 int loader_list(Loader *l, Text name, FolderList *ret)
 {
         Text kept_as = arena_join(l->scratch, name, TEXT("/"));
         if (l->purpose.own)
                 return edition_folder(l, kept_as, ret);
-        int r = folder_list(l->scratch, loader_path(l, name).data, ret);
+        int r = own_folder_list(l, name, kept_as, ret);
         if (r < 0)
                 return r;
         Buffer names = buffer_in(l->scratch);

@@ -378,6 +378,11 @@ int config_load_trial(const char *path, WallTime now, Report *report, Config **r
         return config_make(path, now, NULL, (Purpose){ .is_trial = true }, report, ret);
 }
 
+int config_load_trial_with(const char *path, WallTime now, const AddedFile *added, Report *report, Config **ret)
+{
+        return config_make(path, now, NULL, (Purpose){ .is_trial = true, .added = added }, report, ret);
+}
+
 int config_load_offline(const char *path, WallTime now, Report *report, Config **ret)
 {
         const Purpose purpose = { .is_trial = true, .is_offline = true, .known_people = TEXT("[]"), .needs_room = true };

@@ -9,6 +9,7 @@
 #include "config/syntax.h"
 #include "config/team_channel.h"
 #include "init_accounts.h"
+#include "init_add.h"
 #include "init_channel.h"
 #include "init_columns.h"
 #include "init_files.h"
@@ -304,6 +305,15 @@ static bool all_questions_ask(InitRun *x)
         return init_web_ask(&x->prompt, &x->answers) && init_webhook_ask(x);
 }
 
+static void first_configuration_create(InitRun *x)
+{
+        Text files;
+        if (!init_directory_check_no_config(x->q, x->args->directory, x->args->people.data != NULL))
+                return;
+        if (all_questions_ask(x) && preview_print_and_confirm(x) && init_files_write(x->q, &x->answers, &files))
+                result_print(x, files);
+}
+
 void command_init(Request *q, const InitArgs *a, const ClientOptions *options)
 {
         Arena *arena = q->arena;
@@ -320,6 +330,7 @@ void command_init(Request *q, const InitArgs *a, const ClientOptions *options)
                         .manager = TEXT("manager@localhost"),
                         .listen = is_container ? TEXT("0.0.0.0:8080") : TEXT("127.0.0.1:8080"),
                         .table_options = arena_new_of(arena, Setting),
+                        .webhook_credential = TEXT("webhook"),
                         .has_mail = true,
                         .smtp = TEXT("smtp://localhost:25"),
                         .from = TEXT("closedloop@localhost"),
@@ -329,10 +340,10 @@ void command_init(Request *q, const InitArgs *a, const ClientOptions *options)
                 .input.sample.arena = arena,
                 .preview.warnings = buffer_in(arena),
         };
-        Text files;
-        if (init_directory_check_no_config(q, a->directory, a->people.data != NULL) && all_questions_ask(&x) &&
-            preview_print_and_confirm(&x) && init_files_write(q, &x.answers, &files))
-                result_print(&x, files);
+        if (a->add_source.data)
+                init_add_source(&x);
+        else
+                first_configuration_create(&x);
         (void)fflush(x.prompt.out);
         (void)config_unref(x.config);
 }

@@ -14,7 +14,6 @@
 #include "control/peer.h"
 #include "files/file.h"
 #include "init_columns.h"
-#include "init_writer.h"
 #include "roster/author.h"
 #include "setup/source_plan.h"
 
@@ -46,6 +45,8 @@ static bool webhook_needs_own_listener(const InitAnswers *a)
 
 const char *init_webhook_listen_address(const InitAnswers *a)
 {
+        if (a->intake_listen.data)
+                return a->intake_listen.data;
         if (!webhook_needs_own_listener(a))
                 return a->listen.data;
         return a->is_container ? "0.0.0.0:8081" : "127.0.0.1:8081";
@@ -375,6 +376,14 @@ static const char *columns_advice(Buffer *problems)
                        : "";
 }
 
+bool init_source_credentials_create(FileWriter *w, const InitAnswers *a)
+{
+        Arena *arena = w->q->arena;
+        return file_writer_create(w, arena_join(arena, TEXT("credentials/"), a->source_name), a->poll_secret, 0440) &&
+               file_writer_create(w, arena_join(arena, TEXT("credentials/"), a->webhook_credential), a->webhook_secret,
+                                  0440);
+}
+
 static bool credential_files_create(FileWriter *w, const InitAnswers *a)
 {
         const struct {
@@ -387,13 +396,11 @@ static bool credential_files_create(FileWriter *w, const InitAnswers *a)
                 { TEXT("credentials/notify-secret"), a->http.signing_secret },
                 { TEXT("credentials/link-key"), a->link_key },
                 { TEXT("credentials/tls-key"), a->certificate.key },
-                { arena_join(w->q->arena, TEXT("credentials/"), a->source_name), a->poll_secret },
-                { TEXT("credentials/webhook"), a->webhook_secret },
         };
         for (size_t i = 0; i < COUNT_OF(files); i++)
                 if (!file_writer_create(w, files[i].name, files[i].secret, 0440))
                         return false;
-        return true;
+        return init_source_credentials_create(w, a);
 }
 
 /* Writes all files and loads them. Returns NULL after request_fail() if writing fails, or with errors in the report
@@ -422,7 +429,7 @@ static Config *config_write_and_load(FileWriter *w, const InitAnswers *a, Report
         return NULL;
 }
 
-static void request_fail_with_config_errors(Request *q, Report *report)
+void init_fail_with_config_errors(Request *q, Report *report)
 {
         Buffer b = buffer_in(q->arena);
         if (q->error != 0)
@@ -443,8 +450,8 @@ bool init_directory_check_no_config(Request *q, Text directory, bool may_have_pe
                 if (lstat(path, &info) == 0)
                         return request_fail(
                                 q, ERROR_CANNOT_CREATE,
-                                "\"%s\" already exists, and init never overwrites files; choose another directory",
-                                path);
+                                "\"%s\" already exists, and init never overwrites files; choose another directory%s",
+                                path, i == 0 ? ", or add a survey to this one with --add-source NAME" : "");
                 if (errno != ENOENT)
                         return request_fail(q, ERROR_CANNOT_CREATE, "could not create \"%s\": %s", path,
                                             strerror(errno));
@@ -491,7 +498,7 @@ Config *init_config_try_load_with_report(Request *q, const InitAnswers *a, Repor
 {
         Config *config = config_load_from_temporary_files(q, a, report);
         if (!config)
-                request_fail_with_config_errors(q, report);
+                init_fail_with_config_errors(q, report);
         return config;
 }
 
@@ -525,7 +532,7 @@ bool init_files_write(Request *q, const InitAnswers *a, Text *ret_names)
         if (config) {
                 *ret_names = buffer_text(&w.names);
         } else {
-                request_fail_with_config_errors(q, report);
+                init_fail_with_config_errors(q, report);
                 file_writer_undo(&w);
         }
         return config != NULL;

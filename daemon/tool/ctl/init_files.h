@@ -7,6 +7,7 @@
 #include "config/setting.h"
 #include "init_lookup.h"
 #include "init_table.h"
+#include "init_writer.h"
 
 #define INIT_CERTIFICATE_FILE "tls-certificate.pem"
 
@@ -23,6 +24,7 @@ typedef struct InitAnswers {
         Text registry, registry_user, registry_password;
         Text kafka_properties; /* Quoted configuration strings, separated by commas. */
         Text source_name, source_text, rule;
+        Text rules_text; /* The file with the rules of an added source; absent if it needs none. */
         Text threat_rule; /* The condition for a threat to leave; absent if no comment is mapped. */
         Text wish_rule;   /* The condition for a request for a call; absent if contact_me is not mapped. */
         Text rep, manager; /* "Name <address>" */
@@ -48,6 +50,8 @@ typedef struct InitAnswers {
         Text url, listen, link_key;
         Certificate certificate; /* Self-signed; absent unless the service itself serves an https:// URL. */
         Text webhook_secret; /* absent: no webhook */
+        Text webhook_credential; /* The name under which that is stored. */
+        Text intake_listen; /* Where an existing installation receives webhooks; may be absent. */
         Text poll_secret;    /* absent: the source is not polled */
         Text oauth;          /* The text of the `oauth` setting for polling; may be empty. */
         bool has_mail, is_container;
@@ -82,8 +86,11 @@ Config *init_config_try_load_with_report(Request *q, const InitAnswers *a, Repor
 /* Fails the request with the reasons why the staff list a->people, which was read from `path`, has no active person.
  * Always returns false. */
 bool init_fail_no_active_people(Request *q, const InitAnswers *a, Text path);
+/* Fails the request with the problems of a configuration that could not be loaded, unless it has failed already. */
+void init_fail_with_config_errors(Request *q, Report *report);
 /* Appends one line for each problem that the report has about the people or the territories. */
 void init_table_problems_put(Buffer *b, const Report *report);
 
+bool init_source_credentials_create(FileWriter *w, const InitAnswers *a); /* Those for polling and for the webhook. */
 /* Writes the files to a->directory and checks that they load. *ret_names gets their paths, separated by line feeds. */
 bool init_files_write(Request *q, const InitAnswers *a, Text *ret_names);

@@ -189,7 +189,7 @@ bool init_polling_ask(InitPrompt *p, SourcePlan *source, InitAnswers *a)
                        request_fail(p->q, ERROR_USAGE, "--api-host, --client-id and --token-file require --poll");
         Text text = placeholder_replace_all(arena, text_from(preset->polling),
                                             arena_textf(arena, "{ credential = \"%s\" }", preset->name),
-                                            text_from(init_secret_reference(arena, a, preset->name)));
+                                            text_from(init_secret_reference(arena, a, a->source_name.data)));
         if (!placeholder_ask_and_fill(p, preset_input_find(arena, preset, "poll"), target, &text) ||
             !placeholder_ask_and_fill(p, preset_input_find(arena, preset, "api-host"), args->api_host, &text) ||
             !placeholder_ask_and_fill(p, preset_input_find(arena, preset, "client-id"), args->client_id, &text) ||

@@ -45,18 +45,20 @@ static void value_notes_print(const InitRun *x)
 {
         const SampleLeaf *candidate = x->source.value.candidate;
         FILE *out = x->prompt.out;
-        if (x->config->reports.value == FIELD_ID && x->answers.accounts.data) {
+        const bool has_value = x->config->reports.value != FIELD_ID && x->loaded->place_of[x->config->reports.value];
+        if (!has_value && x->answers.accounts.data) {
                 fprintf(out,
                         "No account value was found (--column accounts.value=HEADING), so reports show no revenue.\n");
                 return;
         }
-        if (x->config->reports.value == FIELD_ID) {
+        if (!has_value) {
                 fprintf(out,
                         "No account value was chosen (--value), so reports show no revenue. To add one later, put "
                         "this line in\n"
                         "the fields of sources.d/%s.conf, with your own %s:\n"
-                        "  value = { at = %s; type = \"number\"; unit = \"EUR\"; };\n",
+                        "  %s = { at = %s; type = \"number\"; unit = \"EUR\"; };\n",
                         x->answers.source_name.data, candidate ? "currency" : "path and currency",
+                        x->source.value.name.data ?: "value",
                         conf_quote(x->q->arena, candidate ? candidate->path : TEXT("PATH")));
                 return;
         }
@@ -180,17 +182,18 @@ void init_intake_steps_print(const InitRun *x)
                         "\n"
                         "In the survey platform, set up a webhook:\n"
                         "  URL     %s\n"
-                        "  Secret  the contents of %s/credentials/webhook%s\n"
+                        "  Secret  the contents of %s/credentials/%s%s\n"
                         "Set up an HTTPS reverse proxy to forward that URL to port %s.\n"
                         "Webhooks are written to the Kafka topic " TEXT_F ", which must exist.\n\n",
-                        webhook_url(x).data, x->args->directory.data,
+                        webhook_url(x).data, x->args->directory.data, x->answers.webhook_credential.data,
                         x->webhook_has_token ? ",\n          as a bearer token or as ?token=SECRET in the URL" : "",
                         strrchr(init_webhook_listen_address(&x->answers), ':') + 1, TEXT_ARG(x->source.topic));
         if (x->source.polling.data)
                 fprintf(x->prompt.out,
                         "\nPolled responses are written to the Kafka topic " TEXT_F ", which must exist.\n"
-                        "The platform has not been contacted yet. To test polling, run closedloopctl doctor.\n"
-                        "To add this source to an existing installation, see \"Presets\" in "
-                        "docs/integrations/polling.md.\n\n",
-                        TEXT_ARG(x->source.topic));
+                        "The platform has not been contacted yet. To test polling, run closedloopctl doctor.\n%s\n",
+                        TEXT_ARG(x->source.topic),
+                        x->args->add_source.data ? ""
+                                                 : "To add this source to an existing installation, see \"Presets\" in "
+                                                   "docs/integrations/polling.md.\n");
 }

@@ -20,8 +20,12 @@ static const InitQuestion WEBHOOK = { "webhook",
                                       "|none)",
                                       is_signature_type, "one of " WEBHOOK_SIGNATURES "|none" };
 
-/* Returns the condition for a comment that threatens to leave, or TEXT_NONE if no comment or score is mapped. It
- * applies to every score but the top fifth of the scale: up to 8 of 0-10, or 4 of 1-5. */
+double init_threat_score_max(const FieldPlace *place)
+{
+        return floor(place->scale_max - (place->scale_max - place->scale_min) / 5);
+}
+
+/* Returns the condition for a comment that threatens to leave, or TEXT_NONE if no comment or score is mapped. */
 static Text threat_condition_build(const InitRun *x)
 {
         Text score_rule = x->answers.rule, name = TEXT_NONE;
@@ -31,7 +35,7 @@ static Text threat_condition_build(const InitRun *x)
                 return TEXT_NONE;
         const FieldPlace *place = x->loaded->place_of[score];
         return arena_textf(x->q->arena, THREAT_FIELD " and (" TEXT_F " <= %g or not exists " TEXT_F ")", TEXT_ARG(name),
-                           floor(place->scale_max - (place->scale_max - place->scale_min) / 5), TEXT_ARG(name));
+                           init_threat_score_max(place), TEXT_ARG(name));
 }
 
 /* Returns the condition for a customer who wants a call, or TEXT_NONE if it does not apply. The survey may only have
@@ -113,7 +117,7 @@ bool init_webhook_ask(InitRun *x)
         x->webhook_has_token = text_is(signature, "token");
         x->answers.webhook_secret = init_secret_make(arena, text_is(signature, "standard") ? "whsec_" : NULL);
         x->source.webhook = arena_textf(arena, "signature = \"%s\"; secret = %s;", signature.data,
-                                        init_secret_reference(arena, &x->answers, "webhook"));
+                                        init_secret_reference(arena, &x->answers, x->answers.webhook_credential.data));
         return true;
 }
 

@@ -393,7 +393,7 @@ const char *columns_choose(ResponseFile *file, const ColumnOptions *o, AssessCol
                 { "value", o->value, &c->value.leaf },
                 { "account", o->account, &c->value.account },
         };
-        c->plan = (SourcePlan){ &PRESET_GENERIC, TEXT("export") };
+        c->plan = (SourcePlan){ &PRESET_GENERIC, .topic = TEXT("export") };
         const char *fault = file->is_table ? contradiction_check_missing_headings(&c->sample) : NULL;
         c->is_refused = fault != NULL;
         for (size_t i = 0; i < COUNT_OF(columns) && !fault; i++)

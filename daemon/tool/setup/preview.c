@@ -185,7 +185,7 @@ static const char *no_alerts_explanation(const Preview *p)
                                : "the dissatisfied responses are too old. If they are recent, check --time";
 }
 
-static void alert_and_routing_warnings_add(Previewer *x)
+static void alert_and_routing_warnings_add(Previewer *x, const SourcePlan *plan)
 {
         Preview *p = &x->p;
         if (p->alerted == 0)
@@ -198,8 +198,10 @@ static void alert_and_routing_warnings_add(Previewer *x)
                 buffer_put_literal(&p->warnings, "most responses are dissatisfied. Check that low scores are bad\n");
         if (x->unrouted > 0)
                 buffer_putf(&p->warnings,
-                            "%zu of %zu sampled responses would go to --rep because of an unknown territory%s%s\n",
-                            x->unrouted, x->sample->count - p->ignored, x->unknown_territory.data ? ", such as " : "",
+                            "%zu of %zu sampled responses would go to %s because of an unknown territory%s%s\n",
+                            x->unrouted, x->sample->count - p->ignored,
+                            plan->name.data ? "a later route's owner" : "--rep",
+                            x->unknown_territory.data ? ", such as " : "",
                             sample_example_text(x->sample->arena, x->unknown_territory));
         if (x->customer_count == 1 && x->with_customer - p->repeated >= 3)
                 buffer_put_literal(&p->warnings,
@@ -271,7 +273,7 @@ Preview preview_make(const Config *config, const SourcePlan *plan, const Respons
         lookup_previews_put(x.p.lookups, &config->fields, &x.p.text, &x.p.warnings);
         if (x.p.judged + x.p.ignored > 0) {
                 counts_put(&x.p, s->count, rule);
-                alert_and_routing_warnings_add(&x);
+                alert_and_routing_warnings_add(&x, plan);
         }
         doubts_warn(&x, plan);
         return x.p;

@@ -3,16 +3,18 @@
 #include "templates.h"
 #include "values/spelling.h"
 
+#define MAP_TEST_COMMENT "# Where each field is in a record. Check it with: closedloopctl map test"
+
 const SourcePreset PRESET_GENERIC = {
         "survey",
-        "# Where each field is in a record. Check it with: closedloopctl map test survey FILE\n"
-        "source = {\n"
-        "  name = \"survey\";\n"
-        "  topic = \"survey-responses\";\n"
-        "  fields = {\n"
-        "    nps       = { at = \"nps\"; type = \"number\"; scale = [0, 10]; };\n"
-        "  };\n"
-        "};\n",
+        MAP_TEST_COMMENT " survey FILE\n"
+                         "source = {\n"
+                         "  name = \"survey\";\n"
+                         "  topic = \"survey-responses\";\n"
+                         "  fields = {\n"
+                         "    nps       = { at = \"nps\"; type = \"number\"; scale = [0, 10]; };\n"
+                         "  };\n"
+                         "};\n",
         .rule = "nps <= 6",
 };
 
@@ -126,7 +128,7 @@ const SampleLeaf *preset_score_leaf(const SourcePreset *preset, const ResponseSa
 
 Text source_plan_name(const SourcePlan *plan)
 {
-        return text_from(plan->preset->name);
+        return plan->name.data ? plan->name : text_from(plan->preset->name);
 }
 
 const SampleLeaf *source_plan_leaf(const SourcePlan *plan, FieldId field)
@@ -180,13 +182,14 @@ static void scale_label_put(Buffer *b, Text label, double number, size_t *count)
                     conf_quote(b->arena, label), number);
 }
 
-static void score_put(Buffer *b, const ScoreChoice *score)
+/* `name` is absent for the standard one. */
+static void score_put(Buffer *b, const ScoreChoice *score, Text name)
 {
         Text rest = text_from(score->labels), labels, label;
         size_t count = 0;
         buffer_putf(b, "    %-9s = { at = %s; type = \"number\"; scale = [%lld, %lld];",
-                    field_known(score->field)->name, conf_quote(b->arena, score->leaf->path), (long long)score->min,
-                    (long long)score->max);
+                    name.data ?: field_known(score->field)->name, conf_quote(b->arena, score->leaf->path),
+                    (long long)score->min, (long long)score->max);
         if (score->is_reversed)
                 buffer_put_literal(b, " reversed = true;");
         for (int number = !score->labels_start_at_0; text_split(&rest, '|', &labels); number++)
@@ -213,7 +216,8 @@ Text amount_options_text(Text unit, char decimal_mark, Arena *arena)
 
 static void value_put(Buffer *b, const SourcePlan *plan)
 {
-        buffer_putf(b, "    value     = { at = %s;%s };\n", conf_quote(b->arena, plan->value.leaf->path),
+        const Text name = plan->value.name.data ? plan->value.name : TEXT("value");
+        buffer_putf(b, "    %-9.*s = { at = %s;%s };\n", TEXT_ARG(name), conf_quote(b->arena, plan->value.leaf->path),
                     amount_options_text(plan->value.unit, plan->value.decimal_mark, b->arena).data);
 }
 
@@ -331,7 +335,7 @@ static void remaining_fields_and_settings_put(Buffer *b, const SourcePlan *plan,
         if (!is_mapped[FIELD_CUSTOMER] && !plan->chosen[FIELD_CUSTOMER] && plan->identifies_by_contact)
                 customer_put(b, plan, (LeafList){ 0 });
         for (size_t i = 0; i < COUNT_OF(plan->scores) && plan->scores[i].leaf; i++)
-                score_put(b, &plan->scores[i]);
+                score_put(b, &plan->scores[i], i == 0 ? plan->score_name : TEXT_NONE);
         if (plan->value.leaf)
                 value_put(b, plan);
         for (size_t i = 0; i < plan->custom_count; i++)
@@ -417,6 +421,20 @@ static bool preset_line_is_kept(const SourcePlan *plan, const ResponseSample *s,
         return preset_line_path(line, s).data != NULL;
 }
 
+/* Copies the line, with the plan's names for the source and its score. */
+static void preset_line_put(Buffer *b, const SourcePlan *plan, Text line)
+{
+        Text settings = line, name;
+        if (plan->name.data && text_starts(line, TEXT("  name =")))
+                buffer_putf(b, "  name = %s;\n", conf_quote(b->arena, source_plan_name(plan)));
+        else if (text_starts(line, TEXT(MAP_TEST_COMMENT)))
+                buffer_putf(b, MAP_TEST_COMMENT " %s FILE\n", source_plan_name(plan).data);
+        else if (plan->score_name.data && field_is_score(preset_line_field(line)) && text_split(&settings, '=', &name))
+                buffer_putf(b, "    %s =" TEXT_F "\n", plan->score_name.data, TEXT_ARG(settings));
+        else
+                buffer_putf(b, TEXT_F "\n", TEXT_ARG(line));
+}
+
 Text source_plan_text(const SourcePlan *plan, const ResponseSample *s)
 {
         Buffer b = buffer_in(s->arena);
@@ -436,7 +454,7 @@ Text source_plan_text(const SourcePlan *plan, const ResponseSample *s)
                 else if (is_kept && field == FIELD_CUSTOMER && (plan->chosen[FIELD_EMAIL] || plan->chosen[FIELD_PHONE]))
                         customer_put(&b, plan, preset_line_leaves(line, s));
                 else if (is_kept)
-                        buffer_putf(&b, TEXT_F "\n", TEXT_ARG(line));
+                        preset_line_put(&b, plan, line);
                 is_mapped[field] |= is_kept;
         }
         return buffer_text(&b);

@@ -10,16 +10,16 @@ enum {
         COLUMNS_MAX = 500 /* Further columns cannot be used. */
 };
 
-typedef struct RowCollector {
+typedef struct ProfileRows {
         Arena *arena;
         size_t width;
         const Text **rows;
         size_t count, capacity;
-} RowCollector;
+} ProfileRows;
 
 static void row_collect(const CsvRow *row, void *userdata)
 {
-        RowCollector *all = userdata;
+        ProfileRows *all = userdata;
         if (row->fault)
                 return;
         Text *cells = arena_array(all->arena, Text, all->width);
@@ -39,7 +39,7 @@ static bool heading_is_usable(const CsvHeader *header, size_t index)
         return true;
 }
 
-static void column_fill(TableColumn *column, const RowCollector *all, size_t cell, Arena *arena)
+static void column_fill(TableColumn *column, const ProfileRows *all, size_t cell, Arena *arena)
 {
         Text *values = arena_array(arena, Text, all->count + 1);
         for (size_t row = 0; row < all->count; row++) {
@@ -55,7 +55,7 @@ TableProfile table_profile_read(Arena *arena, Text file, Text content, const Csv
         TableProfile t = { arena, arena_array(arena, TableColumn, header->count + 1), header->count };
         CsvColumn *usable = arena_array(scratch, CsvColumn, t.count + 1);
         size_t *positions = arena_array(scratch, size_t, t.count + 1);
-        RowCollector all = { scratch };
+        ProfileRows all = { scratch };
         for (size_t i = 0; i < t.count; i++) {
                 const Text heading = arena_text(arena, header->headings[i]);
                 t.columns[i] = (TableColumn){ heading, words_from(arena, heading), .is_taken = header->is_taken[i] };

@@ -456,6 +456,14 @@ int config_load_with(const char *path, WallTime now, const Text lists[LIST_MAX],
                      Config **ret) MUST_CHECK;
 /* For a trial of sources, rules and routes, also by somebody who may not read the secrets: no message goes out by it. */
 int config_load_trial(const char *path, WallTime now, Report *report, Config **ret) MUST_CHECK;
+/* A file that does not exist yet. */
+typedef struct AddedFile {
+        const struct AddedFile *next;
+        Text name, content; /* The name is relative to the main file's folder. */
+} AddedFile;
+
+/* The same trial, as if these files had been added. */
+int config_load_trial_with(const char *path, WallTime now, const AddedFile *added, Report *report, Config **ret) MUST_CHECK;
 /* Only to check the files: reads no secret, no key file and nothing beside the database. See Config.unchecked. */
 int config_load_offline(const char *path, WallTime now, Report *report, Config **ret) MUST_CHECK;
 /* The same for a rehearsal: with the holidays and absences since then, and Kafka's password if that is read. */

@@ -55,6 +55,7 @@ typedef struct Purpose {
         const Config *running; /* that it replaces in this process; NULL: none */
         Text known_people;     /* of the previous load; absent: the copy beside the database is read */
         const TableCopy *copies; /* read in place of their tables */
+        const AddedFile *added;  /* read as if they existed */
         bool needs_room;       /* it is refused if it leaves too little memory to run the service */
         bool is_start;         /* an absence file that is too large is skipped */
         Text unaffordable;     /* the absence files that did not fit in earlier attempts, one per line */

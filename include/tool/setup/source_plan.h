@@ -34,6 +34,7 @@ typedef struct CustomField {
 
 typedef struct SourcePlan {
         const SourcePreset *preset;
+        Text name; /* Of a source that is added to a configuration. Absent in a first one, which uses the preset's name. */
         Text topic;
         Text start;   /* The source's `start` setting; absent means "latest". */
         Text webhook; /* The settings inside the source's `webhook` group; absent if there is no webhook. */
@@ -43,6 +44,7 @@ typedef struct SourcePlan {
         const SampleLeaf *chosen[FIELD_KNOWN_MAX];
         /* The score and an optional second one. If the first has no leaf, the preset's score is used. */
         ScoreChoice scores[2];
+        Text score_name; /* The name of the first score's field; absent: the standard one for its kind. */
         bool identifies_by_contact; /* without a customer id, the email address or phone number serves as one */
         bool is_score_guessed;                     /* The score field was chosen without clear evidence from its name. */
         const SampleLeaf *questions;               /* If each record is one answer, the field that names its question. */
@@ -52,6 +54,7 @@ typedef struct SourcePlan {
                 /* The mapped field, and the detected field to suggest if none is mapped. Either may be NULL. */
                 const SampleLeaf *leaf, *candidate;
                 Text unit;                          /* The currency, with any multiple ("kEUR"); empty if unknown. */
+                Text name; /* The field's name; absent: "value". */
                 char decimal_mark;                  /* 0: the sample does not need one */
                 bool mixes_currencies;
         } value; /* The mapping of the account's monetary value. */
