@@ -2,34 +2,14 @@
 #include "base/clock.h"
 #include "commands/command.h"
 #include "control/progress.h"
-#include "init_files.h"
-#include "input_file.h"
+#include "ctl/init_config.h"
+#include "ctl/input_file.h"
 #include "setup/assessment.h"
 #include "setup/reservoir.h"
 
 enum {
         CASE_MINUTES = 30
 };
-
-/* Returns the configuration that init would write for this source, with its 24-hour policy. No server is contacted. */
-static Config *config_make(Request *q, Text source, Text rule)
-{
-        const InitAnswers answers = {
-                .brokers = TEXT("localhost:9092"),
-                .source_name = TEXT("survey"),
-                .source_text = source,
-                .rule = rule,
-                .rep = TEXT("rep@localhost"),
-                .manager = TEXT("manager@localhost"),
-                .listen = TEXT("127.0.0.1:8080"),
-                .has_mail = true,
-                .smtp = TEXT("smtp://localhost:25"),
-                .from = TEXT("closedloop@localhost"),
-                .time_zone = TEXT("UTC"),
-                .window = TEXT("24 hours"),
-        };
-        return init_config_try_load(q, &answers);
-}
 
 static bool file_sample_and_choose_columns(Request *q, const AssessArgs *a, ResponseFile *file, AssessColumns *ret)
 {
@@ -51,8 +31,9 @@ static bool file_assess(Request *q, const AssessArgs *a, ResponseFile *file)
         if (!file_sample_and_choose_columns(q, a, file, &columns))
                 return false;
         CLEANUP(config_unrefp)
-        Config *config = config_make(q, source_plan_text(&columns.plan, &columns.sample), columns.rule);
-        Config *simulated = config ? config_make(q, text_from(ASSESS_SIMULATED_SOURCE), TEXT("nps <= 6")) : NULL;
+        Config *config = init_config_for_source(q, source_plan_text(&columns.plan, &columns.sample), columns.rule);
+        Config *simulated =
+                config ? init_config_for_source(q, text_from(ASSESS_SIMULATED_SOURCE), TEXT("nps <= 6")) : NULL;
         if (!simulated)
                 return false;
         progress_begin("Counting responses", "");

@@ -13,7 +13,7 @@
 #include "control/command_line.h"
 #include "control/help.h"
 #include "files/file.h"
-#include "input_file.h"
+#include "ctl/input_file.h"
 #include "control/peer.h"
 #include "control/progress.h"
 #include "render/table_export.h"

@@ -1,4 +1,4 @@
-#include "input_file.h"
+#include "ctl/input_file.h"
 
 #include <errno.h>
 #include <sys/mman.h>

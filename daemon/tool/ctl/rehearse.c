@@ -5,7 +5,7 @@
 #include "commands/map_test.h"
 #include "control/progress.h"
 #include "files/file.h"
-#include "input_file.h"
+#include "ctl/input_file.h"
 #include "intake/history.h"
 #include "intake/registry.h"
 #include "rehearsal/findings.h"

@@ -6,10 +6,10 @@
 #include <unistd.h>
 
 #include "base/clock.h"
+#include "ctl/file_writer.h"
 #include "init_add_fields.h"
 #include "init_add_rules.h"
 #include "init_report.h"
-#include "init_writer.h"
 #include "text/name_index.h"
 
 enum {

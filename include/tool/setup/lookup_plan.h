@@ -1,4 +1,4 @@
-/* init_lookup.h - an entry of the option `lookups`, as init plans it.
+/* lookup_plan.h - an entry of the option `lookups`, as init plans it.
  * Owns:    nothing; everything is in the arena. */
 #pragma once
 
@@ -7,25 +7,25 @@
 #define INIT_ACCOUNTS_FILE "accounts.csv"
 #define INIT_ACCOUNT_MANAGER "account_manager"
 
-typedef struct InitLookupField {
+typedef struct LookupPlanField {
         Text name, heading; /* Both are NUL-terminated. */
         Text options;       /* Further settings, each with a space before it; may be empty. */
-} InitLookupField;
+} LookupPlanField;
 
-typedef struct InitLookup {
+typedef struct LookupPlan {
         const char *file;    /* NULL: territories.csv */
-        InitLookupField key; /* Only for a file. */
-        InitLookupField *fields;
+        LookupPlanField key; /* Only for a file. */
+        LookupPlanField *fields;
         size_t count, capacity; /* Without fields, there is no lookup. */
-} InitLookup;
+} LookupPlan;
 
 /* Adds a text field. It is shown under its heading, unless the program or a route already uses it. */
-void init_lookup_add_text(InitLookup *lookup, Text name, Text heading, Arena *arena);
-void init_lookup_add(InitLookup *lookup, InitLookupField field, Arena *arena);
-bool init_lookup_fills(const InitLookup *lookup, const char *name);
+void lookup_plan_add_text(LookupPlan *lookup, Text name, Text heading, Arena *arena);
+void lookup_plan_add(LookupPlan *lookup, LookupPlanField field, Arena *arena);
+bool lookup_plan_fills(const LookupPlan *lookup, const char *name);
 
 /* Returns the layout, extended by the columns that the lookup reads. */
-CsvLayout init_lookup_layout(const InitLookup *lookup, CsvLayout layout, Arena *arena);
+CsvLayout lookup_plan_layout(const LookupPlan *lookup, CsvLayout layout, Arena *arena);
 
 /* Writes the option `lookups`, unless neither has fields. */
-void init_lookups_put(Buffer *b, const InitLookup *accounts, const InitLookup *territories);
+void lookup_plans_put(Buffer *b, const LookupPlan *accounts, const LookupPlan *territories);

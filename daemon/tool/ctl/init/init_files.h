@@ -5,9 +5,9 @@
 #include "commands/request.h"
 #include "config/certificate.h"
 #include "config/setting.h"
-#include "init_lookup.h"
+#include "setup/lookup_plan.h"
 #include "init_table.h"
-#include "init_writer.h"
+#include "ctl/file_writer.h"
 
 #define INIT_CERTIFICATE_FILE "tls-certificate.pem"
 
@@ -36,7 +36,7 @@ typedef struct InitAnswers {
         bool has_ambiguous_dates; /* The staff list needs date_order, and nobody could be asked. */
         Text accounts, accounts_copy; /* The file of --accounts, and its used columns; absent: not given. */
         InitTable account_table;
-        InitLookup account_lookup, territory_lookup;
+        LookupPlan account_lookup, territory_lookup;
         bool is_region_decided; /* A flag has chosen or declined the territories' region. */
         Text mixed_currency_column; /* The heading of the accounts' values, if they are in several currencies. */
         /* The chat IDs for mentions. Both are absent if the channel has no mentions, or if `people` is given. */

@@ -12,6 +12,7 @@
 #include "commands/command.h"
 #include "config/syntax.h"
 #include "control/peer.h"
+#include "ctl/init_config.h"
 #include "files/file.h"
 #include "init_columns.h"
 #include "roster/author.h"
@@ -274,7 +275,7 @@ static void no_score_rule_put(Buffer *b, const InitAnswers *a)
 static void routes_put(Buffer *b, const InitAnswers *a)
 {
         buffer_put_literal(b, "# Who owns a case. The first matching route applies.\nroutes = (\n");
-        if (init_lookup_fills(&a->account_lookup, INIT_ACCOUNT_MANAGER))
+        if (lookup_plan_fills(&a->account_lookup, INIT_ACCOUNT_MANAGER))
                 buffer_putf(b, "  { when = \"exists %s\"; owner = \"field:%s\";%s },\n", INIT_ACCOUNT_MANAGER,
                             INIT_ACCOUNT_MANAGER, a->territories.data ? " inform = [ \"territory\" ];" : "");
         buffer_putf(b, "  %s{ when = \"exists territory\"; owner = \"territory\"; },    # %s\n",
@@ -323,7 +324,7 @@ static Text main_config_text(Arena *arena, const InitAnswers *a)
         if (a->threat_rule.data) /* threat_rule is set only if the source maps a comment. */
                 no_score_rule_put(&b, a);
         buffer_put_literal(&b, "\n);\n\n");
-        init_lookups_put(&b, &a->account_lookup, &a->territory_lookup);
+        lookup_plans_put(&b, &a->account_lookup, &a->territory_lookup);
         routes_put(&b, a);
         policy_put(&b, a->window, a->lacks_managers ? a->manager_id : TEXT("manager"));
         return buffer_text(&b);
@@ -490,7 +491,7 @@ InitAnswers init_answers_without_tables(const InitAnswers *a)
 {
         InitAnswers bare = *a;
         bare.people = bare.territories = bare.accounts = TEXT_NONE;
-        bare.account_lookup = bare.territory_lookup = (InitLookup){ 0 };
+        bare.account_lookup = bare.territory_lookup = (LookupPlan){ 0 };
         return bare;
 }
 
@@ -506,6 +507,25 @@ Config *init_config_try_load(Request *q, const InitAnswers *a)
 {
         CLEANUP(report_freep) Report *report = report_new();
         return init_config_try_load_with_report(q, a, report);
+}
+
+Config *init_config_for_source(Request *q, Text source, Text rule)
+{
+        const InitAnswers answers = {
+                .brokers = TEXT("localhost:9092"),
+                .source_name = TEXT("survey"),
+                .source_text = source,
+                .rule = rule,
+                .rep = TEXT("rep@localhost"),
+                .manager = TEXT("manager@localhost"),
+                .listen = TEXT("127.0.0.1:8080"),
+                .has_mail = true,
+                .smtp = TEXT("smtp://localhost:25"),
+                .from = TEXT("closedloop@localhost"),
+                .time_zone = TEXT("UTC"),
+                .window = TEXT("24 hours"),
+        };
+        return init_config_try_load(q, &answers);
 }
 
 bool init_fail_no_active_people(Request *q, const InitAnswers *a, Text path)

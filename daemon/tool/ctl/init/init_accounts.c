@@ -10,7 +10,7 @@ typedef struct AccountsDialog {
         InitRun *run;
         Arena *arena;
         InitTable *table;
-        InitLookup *lookup;
+        LookupPlan *lookup;
         ColumnEvidence evidence;
         const char *key_name; /* The name under which a --column flag has chosen the key; NULL: none has. */
 } AccountsDialog;
@@ -141,7 +141,7 @@ static bool manager_ask(AccountsDialog *x)
         if (!field_column_choose(x, &QUESTION, guess, &column))
                 return false;
         if (column)
-                init_lookup_add_text(x->lookup, TEXT(INIT_ACCOUNT_MANAGER), column->heading, x->arena);
+                lookup_plan_add_text(x->lookup, TEXT(INIT_ACCOUNT_MANAGER), column->heading, x->arena);
         return true;
 }
 
@@ -158,7 +158,7 @@ static bool value_add(AccountsDialog *x, const TableColumn *column)
         if (value.mixes_currencies)
                 run->answers.mixed_currency_column = column->heading;
         const Text options = amount_options_text(value.unit, value.decimal_mark, x->arena);
-        init_lookup_add(x->lookup, (InitLookupField){ TEXT("value"), column->heading, options }, x->arena);
+        lookup_plan_add(x->lookup, (LookupPlanField){ TEXT("value"), column->heading, options }, x->arena);
         return true;
 }
 
@@ -187,7 +187,7 @@ static void field_add_if_found(AccountsDialog *x, const char *name, ColumnMeanin
         if (!column)
                 return;
         column->is_taken = true;
-        init_lookup_add_text(x->lookup, text_from(name), column->heading, x->arena);
+        lookup_plan_add_text(x->lookup, text_from(name), column->heading, x->arena);
 }
 
 static bool responses_lack_territory(const AccountsDialog *x)
@@ -206,7 +206,7 @@ static void useful_fields_add(AccountsDialog *x)
                 field_add_if_found(x, "account", MEANING_ACCOUNT_NAME);
         if (responses_lack_territory(x))
                 field_add_if_found(x, "territory", MEANING_ACCOUNT_TERRITORY);
-        if (!init_lookup_fills(&run->answers.territory_lookup, "region"))
+        if (!lookup_plan_fills(&run->answers.territory_lookup, "region"))
                 field_add_if_found(x, "region", MEANING_REGION);
         field_add_if_found(x, "tier", MEANING_TIER);
 }
@@ -220,10 +220,10 @@ static void flag_fields_add(AccountsDialog *x)
                 if (!flag_split(flags.texts[i], &name, &heading) || text_is(name, "match"))
                         continue;
                 const bool is_key = x->key_name && text_is(name, x->key_name);
-                if (is_key || init_lookup_fills(x->lookup, arena_text(x->arena, name).data))
+                if (is_key || lookup_plan_fills(x->lookup, arena_text(x->arena, name).data))
                         continue;
                 if (flag_column_find(x, name, &column) && column)
-                        init_lookup_add_text(x->lookup, name, column->heading, x->arena);
+                        lookup_plan_add_text(x->lookup, name, column->heading, x->arena);
         }
 }
 
@@ -251,7 +251,7 @@ bool init_accounts_ask(InitRun *x, const Roster *roster)
                                     x->args->accounts.data, init_table_menu_text(&a->account_table).data);
 
         const CsvLayout layout =
-                init_lookup_layout(&a->account_lookup, (CsvLayout){ .keeps_misfits = true }, x->q->arena);
+                lookup_plan_layout(&a->account_lookup, (CsvLayout){ .keeps_misfits = true }, x->q->arena);
         CLEANUP(report_freep) Report *ignored = report_new();
         const Text copy =
                 csv_copy_used_columns(x->q->arena, TEXT(""), a->accounts, &layout, NULL, ignored, &(CsvTable){ 0 });
@@ -265,7 +265,7 @@ static void accounts_notes_print(const InitRun *x)
 {
         const InitAnswers *a = &x->answers;
         init_table_unused_print(&x->prompt, &a->account_table, "FIELD");
-        if (!init_lookup_fills(&a->account_lookup, INIT_ACCOUNT_MANAGER))
+        if (!lookup_plan_fills(&a->account_lookup, INIT_ACCOUNT_MANAGER))
                 fprintf(x->prompt.out, "No account manager was found (--column accounts." INIT_ACCOUNT_MANAGER
                                        "=HEADING), so the accounts do not decide who gets a case.\n");
         else if (!a->people.data)

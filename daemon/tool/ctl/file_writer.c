@@ -1,4 +1,4 @@
-#include "init_writer.h"
+#include "ctl/file_writer.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -1,4 +1,4 @@
-/* init_writer.h - creates init's files and directories, and removes them again after a failure.
+/* file_writer.h - creates init's files and directories, and removes them again after a failure.
  * Errors:  false after request_fail(). An existing file is never overwritten. */
 #pragma once
 

@@ -1,7 +1,7 @@
 #include "init_input.h"
 
 #include "control/progress.h"
-#include "input_file.h"
+#include "ctl/input_file.h"
 #include "intake/history.h"
 #include "intake/registry.h"
 #include "setup/contradiction.h"

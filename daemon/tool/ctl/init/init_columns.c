@@ -48,7 +48,7 @@ static Text list_content(const InitAnswers *a, ListId list)
 static CsvLayout list_layout(const InitAnswers *a, ListId list, Arena *arena)
 {
         const CsvLayout layout = roster_layout(list);
-        return list == LIST_TERRITORIES ? init_lookup_layout(&a->territory_lookup, layout, arena) : layout;
+        return list == LIST_TERRITORIES ? lookup_plan_layout(&a->territory_lookup, layout, arena) : layout;
 }
 
 /* Returns the group for this list in the option `columns`, and creates it if necessary. Even an empty group stops
@@ -133,7 +133,7 @@ static bool region_flag_apply(Request *q, InitAnswers *a, Text flag, Text headin
                 return true;
         const TableColumn *column = init_flag_column_find(q, &a->tables[LIST_TERRITORIES], flag, heading);
         if (column)
-                init_lookup_add_text(&a->territory_lookup, TEXT("region"), column->heading, q->arena);
+                lookup_plan_add_text(&a->territory_lookup, TEXT("region"), column->heading, q->arena);
         return column != NULL;
 }
 
@@ -235,7 +235,7 @@ static bool region_ask(InitPrompt *p, InitAnswers *a)
         if (!init_column_choose(p, table, &QUESTION, guess, &choice))
                 return false;
         if (choice.count > 0)
-                init_lookup_add_text(&a->territory_lookup, TEXT("region"), choice.columns[0]->heading, p->q->arena);
+                lookup_plan_add_text(&a->territory_lookup, TEXT("region"), choice.columns[0]->heading, p->q->arena);
         return true;
 }
 

@@ -190,7 +190,7 @@ static void alert_routing_print(const InitRun *x)
         else
                 fprintf(out, "\nAlerts go to %s by %s%s.\n", a->rep.data, label,
                         a->people.data ? ". To share them among your reps, use --territories" : "");
-        if (init_lookup_fills(&a->account_lookup, INIT_ACCOUNT_MANAGER))
+        if (lookup_plan_fills(&a->account_lookup, INIT_ACCOUNT_MANAGER))
                 fprintf(out,
                         "But if the account has a manager in " INIT_ACCOUNTS_FILE ", that person gets the case%s.\n",
                         a->territories.data ? ", and the territory's owner is informed" : "");
@@ -280,13 +280,13 @@ static bool tables_ask(InitRun *x)
         if (!init_accounts_ask(x, &roster))
                 return false;
         const bool needs_territory =
-                x->answers.territories.data && !init_lookup_fills(&x->answers.account_lookup, "territory");
+                x->answers.territories.data && !lookup_plan_fills(&x->answers.account_lookup, "territory");
         return !needs_territory || init_territory_ask(x, &roster, true);
 }
 
 static bool value_ask(InitRun *x)
 {
-        const bool is_looked_up = init_lookup_fills(&x->answers.account_lookup, "value");
+        const bool is_looked_up = lookup_plan_fills(&x->answers.account_lookup, "value");
         const bool has_path = x->args->value.data && !text_is(x->args->value, "none");
         return (is_looked_up && !has_path) || init_source_value_ask(x);
 }

@@ -1,6 +1,6 @@
 #include "init_table.h"
 
-#include "input_file.h"
+#include "ctl/input_file.h"
 #include "text/sink.h"
 
 enum {

@@ -1,14 +1,14 @@
-#include "init_lookup.h"
+#include "setup/lookup_plan.h"
 
 #include "setup/source_plan.h"
 
-void init_lookup_add(InitLookup *lookup, InitLookupField field, Arena *arena)
+void lookup_plan_add(LookupPlan *lookup, LookupPlanField field, Arena *arena)
 {
-        lookup->fields = arena_grow(arena, lookup->fields, lookup->count, &lookup->capacity, sizeof(InitLookupField));
+        lookup->fields = arena_grow(arena, lookup->fields, lookup->count, &lookup->capacity, sizeof(LookupPlanField));
         lookup->fields[lookup->count++] = field;
 }
 
-void init_lookup_add_text(InitLookup *lookup, Text name, Text heading, Arena *arena)
+void lookup_plan_add_text(LookupPlan *lookup, Text name, Text heading, Arena *arena)
 {
         const FieldTable known = field_table_known();
         Text options = TEXT("");
@@ -17,10 +17,10 @@ void init_lookup_add_text(InitLookup *lookup, Text name, Text heading, Arena *ar
                 options = TEXT(" label = \"Region\"; erased_with = \"nothing\";");
         else if (!field_find(&known, name, &(FieldId){ 0 }) && !text_is(name, INIT_ACCOUNT_MANAGER))
                 options = arena_textf(arena, " label = %s;", conf_quote(arena, heading));
-        init_lookup_add(lookup, (InitLookupField){ arena_text(arena, name), heading, options }, arena);
+        lookup_plan_add(lookup, (LookupPlanField){ arena_text(arena, name), heading, options }, arena);
 }
 
-bool init_lookup_fills(const InitLookup *lookup, const char *name)
+bool lookup_plan_fills(const LookupPlan *lookup, const char *name)
 {
         for (size_t i = 0; i < lookup->count; i++)
                 if (text_is(lookup->fields[i].name, name))
@@ -28,7 +28,7 @@ bool init_lookup_fills(const InitLookup *lookup, const char *name)
         return false;
 }
 
-CsvLayout init_lookup_layout(const InitLookup *lookup, CsvLayout layout, Arena *arena)
+CsvLayout lookup_plan_layout(const LookupPlan *lookup, CsvLayout layout, Arena *arena)
 {
         CsvColumn *columns = arena_array(arena, CsvColumn, layout.column_count + lookup->count + 1);
         for (size_t i = 0; i < layout.column_count; i++)
@@ -43,7 +43,7 @@ CsvLayout init_lookup_layout(const InitLookup *lookup, CsvLayout layout, Arena *
         return layout;
 }
 
-static void field_put(Buffer *b, const InitLookupField *field)
+static void field_put(Buffer *b, const LookupPlanField *field)
 {
         const char *heading = conf_quote(b->arena, field->heading);
         if (field->options.len > 0)
@@ -52,7 +52,7 @@ static void field_put(Buffer *b, const InitLookupField *field)
                 buffer_putf(b, "%s = %s;", field->name.data, heading);
 }
 
-static void accounts_put(Buffer *b, const InitLookup *lookup)
+static void accounts_put(Buffer *b, const LookupPlan *lookup)
 {
         buffer_putf(b, "  { file = \"%s\";\n    match = { ", lookup->file);
         field_put(b, &lookup->key);
@@ -65,7 +65,7 @@ static void accounts_put(Buffer *b, const InitLookup *lookup)
         buffer_put_literal(b, "    }; }");
 }
 
-static void territories_put(Buffer *b, const InitLookup *lookup)
+static void territories_put(Buffer *b, const LookupPlan *lookup)
 {
         buffer_put_literal(b, "  # Without a file, the response's row in territories.csv is used.\n  { fields = { ");
         for (size_t i = 0; i < lookup->count; i++) {
@@ -76,7 +76,7 @@ static void territories_put(Buffer *b, const InitLookup *lookup)
 }
 
 /* The accounts come first, because their table may supply the territory. */
-void init_lookups_put(Buffer *b, const InitLookup *accounts, const InitLookup *territories)
+void lookup_plans_put(Buffer *b, const LookupPlan *accounts, const LookupPlan *territories)
 {
         if (accounts->count + territories->count == 0)
                 return;

@@ -151,6 +151,6 @@ bool init_account_key_ask(InitRun *x, TableColumn *given, const ColumnEvidence *
                 return false;
         if (key.matched == 0 && !key_field_ask(x, &key))
                 return false;
-        x->answers.account_lookup.key = (InitLookupField){ key_field_map(x, &key), key.column->heading };
+        x->answers.account_lookup.key = (LookupPlanField){ key_field_map(x, &key), key.column->heading };
         return true;
 }
