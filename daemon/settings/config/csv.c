@@ -486,7 +486,8 @@ static bool is_title(const CsvReader *c)
         for (size_t i = 0; i < c->scan.used; i++)
                 if (is_heading(c, c->scan.cells[i]))
                         return false;
-        return c->scan.used == 1 || is_narrower_than_next_rows(c, 1) || is_narrower_than_next_rows(c, CSV_TITLE_ROWS_MAX);
+        return c->scan.used == 1 || is_narrower_than_next_rows(c, 1) ||
+               is_narrower_than_next_rows(c, CSV_TITLE_ROWS_MAX);
 }
 
 static bool header_scan(CsvReader *c, Text text, CsvIsHeading *test)

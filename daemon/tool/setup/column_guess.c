@@ -147,8 +147,8 @@ typedef struct ColumnRule {
 #define ACCOUNT_MANAGER_WORDS "account manager|account mgr|acct mgr|account owner|account executive|kam|csm|*betreuer*"
 #define DATE_WORDS "date|dt|day|of|on|actual|effective|employment|" STAFF_WORDS
 
-/* For each meaning, the first rule that finds a column applies. A rule that lists the other words keeps out headings such
- * as "Personal Email", "Emergency Phone" and "Probation End Date". */
+/* For each meaning, the first rule that finds a column applies. A rule that lists the other words keeps out headings
+ * such as "Personal Email", "Emergency Phone" and "Probation End Date". */
 static const ColumnRule RULES[] = {
         { MEANING_PERSON_ID, CERTAINTY_SURE, unique_ids, STAFF_WORDS, IDENTIFIER_WORDS },
         { MEANING_PERSON_ID, CERTAINTY_LIKELY, unique_ids, "personal|matricul*|badge|clock|login|engineer|rep",

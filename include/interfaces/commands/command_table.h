@@ -474,7 +474,7 @@
           .example = "export.csv --html") \
         X(INIT, "init", SETUP, LOCAL, ADMINISTER, CLIENT, command_init, InitArgs, \
           ARG(TEXT, directory, "DIR", OPERAND, REQUIRED) \
-          ARG(TEXT, add_source, "NAME", .about = "add a survey with this name to the configuration in DIR, in new files") \
+          ARG(TEXT, add_source, "NAME", .about = "add a survey with this name to the configuration in DIR") \
           ARG(TEXT, sample, "FILE", .about = "take the sample from this CSV, JSON or .xlsx file instead of the topic") ARG_SHEET \
           ARG(TEXT, preset, "NAME", .about = "use this survey platform's field mapping") \
           ARG(TEXT, split, "PATH", .about = "the path of an array of responses in each record, or none") \
@@ -501,7 +501,8 @@
           ARG(TEXT, territory, "PATH", .about = "the path of the territory, such as a postcode, or none") \
           ARG(TEXT, account, "PATH", .about = "the path of the customer's account (company), or none") \
           ARG(TEXT, value, "PATH", .about = "the path of the account's value, such as its annual revenue, or none; needed for revenue figures") \
-          ARG(TEXT, currency, "NAME", .about = "the currency of that value, such as EUR; default: as in the sample or --accounts") \
+          ARG(TEXT, currency, "NAME", \
+              .about = "the currency of that value, such as EUR; default: as in the sample or --accounts") \
           ARG(TEXT, people, "FILE", .about = "a CSV or .xlsx file with the columns id, name, email and manager") \
           ARG(TEXT, territories, "FILE", .about = "a CSV or .xlsx file with the columns territory and owner") \
           ARG(TEXT, accounts, "FILE", \
@@ -541,8 +542,9 @@
                                          "https://IP-ADDRESS:PORT gets a self-signed certificate if --listen has that port") \
           ARG(TEXT, listen, "ADDRESS:PORT", \
               .about = "where those pages are served; default: 127.0.0.1:8080, which other machines reach only through a proxy"), \
-          "create a first configuration from sample responses, or add a survey to it. Asks for missing values on a terminal; otherwise, or " \
-          "with --yes, uses defaults. Never overwrites a file. Presets: delighted, formbricks, google-forms, hubspot, " \
+          "create a first configuration from sample responses, or add a survey to it. Asks for missing values on a " \
+          "terminal; otherwise, or with --yes, uses defaults. " \
+          "Never overwrites a file. Presets: delighted, formbricks, google-forms, hubspot, " \
           "medallia, microsoft-forms, qualtrics, qualtrics-workflow, salesforce, surveymonkey, typeform, zendesk, " \
           "zendesk-csat", .view = "", \
           .example = "/etc/closedloop --brokers kafka:9092 --topic responses --rep ana@example.com --manager joe@example.com") \

@@ -463,7 +463,8 @@ typedef struct AddedFile {
 } AddedFile;
 
 /* The same trial, as if these files had been added. */
-int config_load_trial_with(const char *path, WallTime now, const AddedFile *added, Report *report, Config **ret) MUST_CHECK;
+int config_load_trial_with(const char *path, WallTime now, const AddedFile *added, Report *report,
+                           Config **ret) MUST_CHECK;
 /* Only to check the files: reads no secret, no key file and nothing beside the database. See Config.unchecked. */
 int config_load_offline(const char *path, WallTime now, Report *report, Config **ret) MUST_CHECK;
 /* The same for a rehearsal: with the holidays and absences since then, and Kafka's password if that is read. */

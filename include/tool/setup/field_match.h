@@ -16,7 +16,9 @@ typedef enum Certainty {
 } Certainty;
 
 /* Patterns for words_have(). */
-#define PLACE_WORDS "postcode|post code|postal*|zip*|outcode|plz|postleitzahl|cp|cep|territory|region|area|district|" "county|state|country|city|town"
+#define PLACE_WORDS \
+        "postcode|post code|postal*|zip*|outcode|plz|postleitzahl|cp|cep|territory|region|area|district|" \
+        "county|state|country|city|town"
 #define IDENTIFIER_WORDS "id|no|nr|num|number|nummer|numero|ref|reference|code"
 
 typedef struct FieldMatch {

@@ -34,7 +34,7 @@ typedef struct CustomField {
 
 typedef struct SourcePlan {
         const SourcePreset *preset;
-        Text name; /* Of a source that is added to a configuration. Absent in a first one, which uses the preset's name. */
+        Text name; /* The name of an added source. Absent in a first configuration, which uses the preset's. */
         Text topic;
         Text start;   /* The source's `start` setting; absent means "latest". */
         Text webhook; /* The settings inside the source's `webhook` group; absent if there is no webhook. */

@@ -318,10 +318,11 @@ void command_init(Request *q, const InitArgs *a, const ClientOptions *options)
 {
         Arena *arena = q->arena;
         const bool is_container = a->container || getenv("CLOSEDLOOP_CONTAINER");
+        FILE *out = options->wants_json ? stderr : stdout;
         InitArgs args = *a;
         InitRun x = {
                 q, &args, config_load_from_answers,
-                .prompt = { q, &args, isatty(STDIN_FILENO) && !a->yes, options->wants_json ? stderr : stdout, buffer_in(arena) },
+                .prompt = { q, &args, isatty(STDIN_FILENO) && !a->yes, out, buffer_in(arena) },
                 .answers = {
                         .directory = a->directory,
                         .is_container = is_container,

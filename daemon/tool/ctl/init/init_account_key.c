@@ -101,6 +101,7 @@ static bool key_column_ask(InitRun *x, const ColumnEvidence *evidence, AccountKe
         ColumnChoice choice;
         if (!init_column_choose(&x->prompt, table, &QUESTION, guess, &choice))
                 return false;
+        must(choice.columns[0] != NULL); /* The column is required. */
         *ret = choice.columns[0] == key.column ? key : column_match(x, choice.columns[0], true);
         if (x->prompt.is_interactive && ret->column != key.column && ret->matched > 0)
                 match_explain(x, ret);

@@ -5,7 +5,7 @@
 #include "init_territory.h"
 #include "setup/field_match.h"
 
-/* `field` is a number of `before`. Each load numbers the custom fields anew, so the name leads to the new source's leaf. */
+/* `field` is a number of `before`. Each load numbers the custom fields anew, so the field is found by name. */
 static const SampleLeaf *planned_leaf(const InitRun *x, const Config *before, FieldId field)
 {
         must(field_find(&x->config->fields, before->fields.fields[field].name, &field));
@@ -67,7 +67,7 @@ static bool lookup_key_ask(InitRun *x, const Config *before, const FieldLookup *
 
 /* ---- Other fields ---- */
 
-/* Returns the leaf at the path that another source has for the field, or else the leaf with the field's name, or NULL. */
+/* Returns the leaf at another source's path for the field, or else the leaf with the field's name, or NULL. */
 static const SampleLeaf *namesake_find(const ResponseSample *s, const Config *before, FieldId field)
 {
         for (const Source *source = before->sources; source < before->sources + before->source_count; source++) {

@@ -5,8 +5,8 @@
 
 #include "init_source.h"
 
-/* Sets x->answers.rules_text, unless no rule is needed. Gives the score a field of its own if a rule that was written for
- * another scale would flag satisfied customers. `before` is the configuration without the new source. */
+/* Sets x->answers.rules_text, unless no rule is needed. Gives the score a field of its own if a rule for another
+ * scale would flag satisfied customers. `before` is the configuration without the new source. */
 bool init_add_rules_plan(InitRun *x, const Config *before);
 
 /* Says which rule flags the source's complaints, and appends a line to x->preview.warnings for each rule that also

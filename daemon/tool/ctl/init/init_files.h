@@ -31,8 +31,8 @@ typedef struct InitAnswers {
         bool has_rep;      /* They are the user's answers, and no longer the defaults. */
         Text people, territories; /* the contents of the user's files; absent: not given */
         InitTable tables[LIST_MAX]; /* The columns of those two files. */
-        Setting *table_options;     /* The group of the options `columns` and `date_order`, as far as they are needed. */
-        Text possible_leaving_date; /* The heading of an unused column that nobody could be asked about; may be absent. */
+        Setting *table_options;     /* The group of the options `columns` and `date_order`; may be NULL. */
+        Text possible_leaving_date; /* The heading of a column that nobody could be asked about; may be absent. */
         bool has_ambiguous_dates; /* The staff list needs date_order, and nobody could be asked. */
         Text accounts, accounts_copy; /* The file of --accounts, and its used columns; absent: not given. */
         InitTable account_table;

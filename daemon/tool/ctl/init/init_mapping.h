@@ -7,7 +7,8 @@
 
 /* Prompts until the user chooses a field that has values, or "none" unless one is required. On entry *leaf holds the
  * default. In both, NULL stands for none. */
-bool init_field_ask(InitPrompt *p, const ResponseSample *s, const char *prompt, bool is_required, const SampleLeaf **leaf);
+bool init_field_ask(InitPrompt *p, const ResponseSample *s, const char *prompt, bool is_required,
+                    const SampleLeaf **leaf);
 
 /* Chooses the score with its scale and threshold, and detects the other fields. *ret_rule gets the condition for a
  * dissatisfied response. */

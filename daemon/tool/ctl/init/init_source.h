@@ -25,8 +25,8 @@ struct InitRun {
 /* Rebuilds x->config, and the rules that depend on it, from the answers so far. */
 bool init_config_refresh(InitRun *x);
 
-/* Returns the best score at which a threat to leave opens a case. That leaves out the top fifth of the scale, so it is 8
- * of 0-10, and 4 of 1-5. */
+/* Returns the best score at which a threat to leave opens a case. That leaves out the top fifth of the scale,
+ * so it is 8 of 0-10, and 4 of 1-5. */
 double init_threat_score_max(const FieldPlace *place);
 
 bool init_preset_choose(InitRun *x); /* Applies --preset. Call it before the first init_config_refresh(). */
