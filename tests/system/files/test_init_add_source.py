@@ -96,8 +96,20 @@ def test_the_first_survey_with_comments_gets_the_rule_for_threats(env: Env) -> N
     assert flagged(etc, "visits", file) == [True, True, True, True, False]
 
 
+def test_only_a_response_without_its_own_score_counts_as_unscored(env: Env) -> None:
+    (env.folder / "url").write_text("https://hooks.slack.com/services/T0/B0/x\n")
+    etc = installation(env, *KNOWN, "--notify", "slack", "--notify-url-file", env.folder / "url", "--url", "https://loop.example.com",
+                       contact_me=True, comment="Slow")
+    assert "Warning" not in add(etc, "visits", "--sample", ratings(env, "csat", range(1, 6), contact_me=True, comment="Fine")).stdout
+    records = ({"csat": 5, "contact_me": True, "comment": "Fine"}, {"contact_me": True}, {"comment": "Nobody came"})
+    file = sample(env, *({"id": f"r{i}", "customer_id": f"c{i}"} | record for i, record in enumerate(records)))
+    assert flagged(etc, "visits", file) == [False, True, True]
+
+
 def test_a_rule_that_takes_the_survey_for_unscored_is_named(env: Env) -> None:
     etc = installation(env, contact_me=True)
+    main = etc / "closedloopd.conf"
+    main.write_text(main.read_text().replace("source = 'survey' and ", ""))
     said = add(etc, "visits", "--sample", ratings(env, "csat", range(1, 6), contact_me=True)).stdout
     assert 'Warning: the rule "wants-a-call" (closedloopd.conf:' in said and "some satisfied customers" in said, said
 

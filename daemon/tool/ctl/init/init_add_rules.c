@@ -31,25 +31,27 @@ static PlannedScore planned_score(const InitRun *x)
         return score;
 }
 
-/* An invented response of the new source. It has the other fields only if the source maps them. */
+/* An invented response. It has the other fields only if its source maps them. */
 typedef struct TrialResponse {
-        double score;
+        double score;        /* NAN: none */
         const char *comment; /* NULL: none */
         bool allows_contact;
 } TrialResponse;
 
 /* Returns the rule that opens a case for the response, or NULL. */
-static const Rule *flagging_rule_find(const InitRun *x, TrialResponse trial)
+static const Rule *flagging_rule_find_in(const InitRun *x, const Source *source, TrialResponse trial)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         Buffer b = buffer_in(scratch);
         JsonWriter w = json_writer(&b);
         json_open(&w, '{');
-        json_key_text(&w, planned_score(x).name);
-        json_put_number(&w, trial.score);
-        if (trial.comment && x->loaded->place_of[FIELD_COMMENT])
+        if (!isnan(trial.score)) {
+                json_key_text(&w, planned_score(x).name);
+                json_put_number(&w, trial.score);
+        }
+        if (trial.comment && source->place_of[FIELD_COMMENT])
                 json_field_text(&w, "comment", text_from(trial.comment));
-        if (trial.allows_contact && x->loaded->place_of[FIELD_CONTACT_ME])
+        if (trial.allows_contact && source->place_of[FIELD_CONTACT_ME])
                 json_field_bool(&w, "contact_me", true);
         json_close(&w, '}');
 
@@ -58,9 +60,23 @@ static const Rule *flagging_rule_find(const InitRun *x, TrialResponse trial)
         Verdict verdict;
         must(json_read(scratch, buffer_text(&b), SAMPLE_LIMITS, &fields) == JSON_FAULT_NONE);
         response_read_fields(fields, &x->config->fields, scratch, &r);
-        r.source = x->loaded;
+        r.source = source;
         rules_judge(&x->config->rules, &r, scratch, &verdict);
         return verdict.kind == VERDICT_CALL ? verdict.rule : NULL;
+}
+
+static const Rule *flagging_rule_find(const InitRun *x, TrialResponse trial)
+{
+        return flagging_rule_find_in(x, x->loaded, trial);
+}
+
+/* Returns whether such a response opens a case in another source, but not in the new one. */
+static bool is_flagged_only_elsewhere(const InitRun *x, TrialResponse trial)
+{
+        bool is_flagged = false;
+        for (size_t i = 0; i < x->config->source_count; i++)
+                is_flagged |= flagging_rule_find_in(x, &x->config->sources[i], trial) != NULL;
+        return is_flagged && !flagging_rule_find(x, trial);
 }
 
 /* What the rules make of each score of the scale. */
@@ -159,8 +175,12 @@ bool init_add_rules_plan(InitRun *x, const Config *before)
                 rule_put(&rules, x, "dissatisfied", a->rule, SEVERITY_NORMAL);
         if (needs_threat_rule(x, before))
                 rule_put(&rules, x, "says-is-leaving", a->threat_rule, SEVERITY_HIGH);
-        if (a->wish_rule.data && !some_source_maps(before, FIELD_CONTACT_ME))
+        const TrialResponse wish = { NAN, .allows_contact = true }, comment = { NAN, "It is the second visit." };
+        if (a->wish_rule.data && (!some_source_maps(before, FIELD_CONTACT_ME) || is_flagged_only_elsewhere(x, wish)))
                 rule_put(&rules, x, "wants-a-call", a->wish_rule, SEVERITY_NORMAL);
+        if (x->loaded->place_of[FIELD_COMMENT] && is_flagged_only_elsewhere(x, comment))
+                rule_put(&rules, x, "no-score",
+                         arena_join(x->q->arena, TEXT(INIT_COMMENT_WITHOUT), planned_score(x).name), SEVERITY_NORMAL);
         if (rules.len == 0)
                 return true;
 

@@ -256,17 +256,23 @@ static void policy_put(Buffer *b, Text window, Text manager)
                     conf_quote(b->arena, manager));
 }
 
+/* A rule for responses without the score is limited to the source, because all those of another survey may lack it. */
+static const char *source_condition_quote(const InitAnswers *a, Text condition, Arena *arena)
+{
+        return conf_quote(arena, arena_join(arena, TEXT("source = '"), a->source_name, TEXT("' and "), condition));
+}
+
 static void no_score_rule_put(Buffer *b, const InitAnswers *a)
 {
         Text rule = a->rule, score;
         const bool is_team_only = a->http.driver && !a->http.driver->is_system && !a->has_mail;
         if (is_team_only && text_split(&rule, ' ', &score))
-                buffer_putf(b,
-                            ",\n  # A comment without a score opens a case. A review list (then = \"review\") would "
-                            "need email.\n"
-                            "  { name = \"no-score\"; when = \"exists comment and not exists " TEXT_F
-                            "\"; policy = \"default\"; }",
-                            TEXT_ARG(score));
+                buffer_putf(
+                        b,
+                        ",\n  # A comment without a score opens a case. A review list (then = \"review\") would "
+                        "need email.\n"
+                        "  { name = \"no-score\"; when = %s; policy = \"default\"; }",
+                        source_condition_quote(a, arena_join(b->arena, TEXT(INIT_COMMENT_WITHOUT), score), b->arena));
         else
                 buffer_put_literal(b, ",\n  # A comment without a score goes on its owner's daily review list.\n"
                                       "  { name = \"no-score\"; when = \"exists comment\"; then = \"review\"; }");
@@ -320,7 +326,7 @@ static Text main_config_text(Arena *arena, const InitAnswers *a)
                         conf_quote(arena, a->threat_rule));
         if (a->wish_rule.data)
                 buffer_putf(&b, ",\n  { name = \"wants-a-call\"; when = %s; policy = \"default\"; }",
-                            conf_quote(arena, a->wish_rule));
+                            source_condition_quote(a, a->wish_rule, arena));
         if (a->threat_rule.data) /* threat_rule is set only if the source maps a comment. */
                 no_score_rule_put(&b, a);
         buffer_put_literal(&b, "\n);\n\n");

@@ -9,6 +9,7 @@
 #include "init_table.h"
 #include "ctl/file_writer.h"
 
+#define INIT_COMMENT_WITHOUT "exists comment and not exists " /* The name of the score follows. */
 #define INIT_CERTIFICATE_FILE "tls-certificate.pem"
 
 /* A team's chat channel, or a webhook. */
