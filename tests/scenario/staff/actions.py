@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from datetime import datetime
 
-from .company import DAY, DIRECTOR, NEVER
+from .company import DIRECTOR, NEVER
 
 OWNER = "owner"  # in place of a name: whoever has the case then
 RESPONSE = "answer r-{text} customer=c{customer} email=address{customer}@example.org territory={to} comment={text}"
@@ -68,5 +68,5 @@ class Action:
         if self.verb == "move":
             return company.changed(self.who, manager=self.to)
         if self.verb == "resign":
-            return company.changed(self.who, leaves=company.people[self.who].midnight(self.at) + DAY)
+            return company.changed(self.who, leaves=company.people[self.who].next_midnight(self.at))
         return company.without(self.who) if self.verb == "remove" else company

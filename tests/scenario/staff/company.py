@@ -3,17 +3,22 @@
 import json
 import subprocess
 from dataclasses import dataclass, field, replace
-from datetime import UTC, date, datetime, timedelta, timezone
+from datetime import UTC, date, datetime, time, timedelta
+from zoneinfo import ZoneInfo
 
-START = datetime(2026, 1, 5, tzinfo=UTC)  # a Monday
+START = datetime(2026, 1, 5, tzinfo=UTC)  # a Monday; no history begins earlier
 MINUTE, HOUR, DAY = timedelta(minutes=1), timedelta(hours=1), timedelta(days=1)
 NEVER = START + 1000 * DAY
 REPS, MANAGERS, DIRECTOR, CATCH_ALL = ("ana", "ben", "eva", "rui"), ("joe", "lea"), "ines", "cat"
-GROUP, MEMBERS, ROOM = "desk", ("eva", "rui"), "team"
+GROUP, ROOM = "desk", "team"
+MEMBERS = {GROUP: ("eva", "rui")}  # by group
 SPECIALIST = "ben"  # gets the severe cases
 WEEKDAYS = {"Mo-Fr": range(5), "Mo-We": range(3), "Mo-Tu": range(2), "We-Fr": range(2, 5), "": range(5)}
-# Neither zone changes its clocks during a history.
-ZONES = {"UTC": UTC, "America/New_York": timezone(-5 * HOUR)}
+ZONES = {name: ZoneInfo(name) for name in ("UTC", "America/New_York")}
+
+
+def people_of(party):
+    return set(MEMBERS.get(party, (party,)))
 
 
 @dataclass(frozen=True)
@@ -30,16 +35,28 @@ class Person:
     def local(self, at):
         return at.astimezone(ZONES[self.zone])
 
-    def midnight(self, at):
-        """The start of their day."""
-        return self.local(at).replace(hour=0, minute=0, second=0, microsecond=0)
+    def day(self, at):
+        return self.local(at).date()
+
+    def instant(self, day, time_of_day=0 * HOUR):
+        """When their clock shows this time; one beyond 24 hours is on the next day.
+
+        The result is in UTC, because Python ignores a clock change in arithmetic on local times."""
+        return (datetime.combine(day, time(), ZONES[self.zone]) + time_of_day).astimezone(UTC)
+
+    def clock(self, at, day):
+        """The inverse of instant()."""
+        return self.local(at).replace(tzinfo=None) - datetime.combine(day, time())
+
+    def next_midnight(self, at):
+        return self.instant(self.day(at) + DAY)
 
     def works_on(self, day):
         """A person without working hours counts as working Monday to Friday."""
         return day.weekday() in WEEKDAYS[self.days] and day != self.holiday
 
     def works_today(self, at):
-        return self.works_on(self.local(at).date())
+        return self.works_on(self.day(at))
 
     def has_day_off(self, day):
         return day.weekday() < 5 and day.weekday() not in WEEKDAYS[self.days] and day != self.holiday
@@ -67,7 +84,7 @@ class Company:
     def people_csv(self):
         rows = ["id,name,email,channels,hours,manager,director,delegate,until,time_zone,holidays"]
         for who, p in self.people.items():
-            hours, until = p.days and f"{p.days} 09:00-17:00", f"{p.local(p.leaves - DAY):%F}" * (p.leaves < NEVER)
+            hours, until = p.days and f"{p.days} 09:00-17:00", f"{p.day(p.leaves) - DAY}" * (p.leaves < NEVER)
             holidays = f"{p.holiday}.ics" if p.holiday else ""
             rows.append(",".join((who, who.title(), f"{who}@example.com", p.channels, hours, p.manager, p.director, p.delegate, until,
                                   p.zone, holidays)))
@@ -86,7 +103,8 @@ class Company:
         files_write(folder, {
             "closedloopd.conf": main + "cover_days_off = false;\n" * (not self.covers_days_off),
             "people.csv": self.people_csv(),
-            "groups.csv": f"group,member,hours,manager,assign\n{GROUP},{';'.join(MEMBERS)},Mo-Fr 09:00-17:00,{MANAGERS[0]},{self.assign}\n",
+            "groups.csv": f"group,member,hours,manager,assign\n{GROUP},{';'.join(MEMBERS[GROUP])},Mo-Fr 09:00-17:00,"
+                          f"{MANAGERS[0]},{self.assign}\n",
         })
         files_write(folder, {f"{p.holiday}.ics": holiday_calendar(p.holiday) for p in self.people.values() if p.holiday})
 

@@ -1,7 +1,7 @@
 """L5 and L6: a manager hears of overdue work in time."""
 
 from .cases import LEAST_NOTICE
-from .company import DAY, MINUTE
+from .company import MINUTE
 from .hours import after_working_time, next_at_work
 from .messages import ESCALATIONS, OVERDUE_SECTIONS, case_number, summary_lines
 from .open_work import actors
@@ -58,4 +58,4 @@ def is_in_this_summary(model, case, work, who):
     rows = model.roles.last_rows
     manager = rows[model.roles.manager(who)]
     notice_ends = max(after_working_time(rows[other], work.due, LEAST_NOTICE) for other in {who, *actors(model, case, work)})
-    return next_at_work(manager, manager.midnight(notice_ends) + DAY) <= model.now
+    return next_at_work(manager, manager.next_midnight(notice_ends)) <= model.now

@@ -4,10 +4,10 @@ import re
 from collections import defaultdict
 from dataclasses import replace
 
-from .company import DAY, HOUR, MINUTE
+from .company import HOUR, MINUTE, people_of
 from .hours import after_working_time, next_at_work
 from .messages import passages
-from .open_work import TABLE, TIMED_CALLS, actors, assignees, people_of
+from .open_work import TABLE, TIMED_CALLS, actors, assignees
 
 # The words by which a message tells of an item. A task is known by its unique text.
 MENTIONS = {"call": r"(?i)call|deadline|appointment", "plan": r"(?i)planned|call", "appointment": r"(?i)appointment|did you meet",
@@ -63,7 +63,7 @@ class GainedWorkCheck:
         start = passed_on_at if passed_on_at < roles.back_at(assignee) else self.model.now
         reader = roles.last_rows[who]
         if work.kind != "help" and work.due < self.model.now:  # the next daily summary may tell of it
-            start, reader = reader.midnight(start) + DAY, replace(reader, days=reader.days or "Mo-Fr")
+            start, reader = reader.next_midnight(start), replace(reader, days=reader.days or "Mo-Fr")
         at_work = after_working_time(reader, start, HOUR)
         return at_work if work.kind == "help" else max(at_work, work.due - MINUTE)
 

@@ -34,7 +34,8 @@ LOOK_AT = 16 * HOUR  # each weekday, while both zones are at work, the trace sho
 class History:
     company: Company
     actions: tuple
-    end: datetime = START + DAYS * DAY
+    start: datetime  # a Monday
+    end: datetime
 
     def write(self, path):
         """Writes the scenario and its configurations, and returns the actions by line number."""
@@ -45,10 +46,10 @@ class History:
         lines += ["# window = 8 working hours"] * company.has_working_window
         lines += ["# after 6 working hours, a step reassigns to the manager"] * company.has_reassigning_step
         lines += [f"# cover_days_off = {company.covers_days_off}; {GROUP} assigns by {company.assign or 'claim'}",
-                  f"config {config}", f"at {START:%a %F %R} UTC", "anything may happen"]
+                  f"config {config}", f"at {self.start:%a %F %R} UTC", "anything may happen"]
         repairs = (Action(a.until, "repair", to=a.to) for a in self.actions if a.verb in CHANNEL_FAULTS)
         undos = (Action(a.undone_at, "undo", a.customer, a.who) for a in self.actions)
-        looks = (Action(START + day * DAY + LOOK_AT, "look") for day in range(DAYS) if day % 7 < 5)
+        looks = (Action(self.start + day * DAY + LOOK_AT, "look") for day in range(DAYS) if day % 7 < 5)
         for action in sorted((a for a in (*self.actions, *repairs, *undos, *looks) if a.at < self.end), key=lambda a: a.at):
             if action.verb == "complaint":
                 numbers.setdefault(action.customer, len(numbers) + 1)
@@ -73,7 +74,7 @@ class History:
             if candidate != best and still_fails(candidate):
                 best = candidate
 
-        for customer in range(CUSTOMERS + 1):
+        for customer in sorted({action.customer for action in best.actions}):
             attempt(actions=tuple(a for a in best.actions if a.customer != customer))
         for action in reversed(best.actions):
             attempt(actions=tuple(a for a in best.actions if a != action))
@@ -93,9 +94,15 @@ class History:
 
 class Inventor:
     def __init__(self, seed):
-        self.dice, self.actions = random.Random(seed), []
+        self.dice, self.actions, self.start = random.Random(seed), [], START
 
     def history(self):
+        company = self.invent()
+        actions = tuple(sorted(self.actions, key=lambda action: action.at))
+        return History(company, actions, self.start, self.start + DAYS * DAY)
+
+    def invent(self):
+        """Adds all actions, and returns the company."""
         company = self.company()
         for customer in range(1, PLAIN_CUSTOMERS + 1):
             self.customer(customer)
@@ -107,13 +114,12 @@ class Inventor:
         for customer in range(PLAIN_CUSTOMERS + 1, PROMISED_CUSTOMERS + 1):
             self.customer_with_promises(customer)
         self.illnesses()
-        self.undos()
+        self.undos(PLAIN_CUSTOMERS + 1, 0.15)
         company = self.with_zones_and_holidays(company)
         company = replace(company, has_working_window=self.dice.random() < 0.2)
         for customer in range(PROMISED_CUSTOMERS + 1, CUSTOMERS + 1):
             self.customer_with_plans(customer, company)
-        company = replace(company, has_reassigning_step=self.dice.random() < 0.1)
-        return History(company, tuple(sorted(self.actions, key=lambda action: action.at)))
+        return replace(company, has_reassigning_step=self.dice.random() < 0.1)
 
     def company(self):
         choice = self.dice.choice
@@ -133,7 +139,7 @@ class Inventor:
         self.actions.append(Action(at + MINUTE * (at.minute == 0), verb, text=text, **details))
 
     def some_time(self, days=ACTIVE_DAYS):
-        return START + HOUR + self.dice.randrange(days * 24 * 60) * MINUTE
+        return self.start + HOUR + self.dice.randrange(days * 24 * 60) * MINUTE
 
     def near_an_action(self):
         """Changes matter most while a message is queued."""
@@ -241,15 +247,16 @@ class Inventor:
             owners = [a.to for a in self.actions
                       if a.customer == appointment.customer and a.verb in ("complaint", "assign") and a.at < appointment.at]
             at = dice.choice((appointment.at + 20 * MINUTE, appointment.until - 30 * HOUR, appointment.until - 2 * HOUR))
-            if dice.random() < 0.5 and owners[-1] not in (GROUP, *leavers) and at > START:
+            if dice.random() < 0.5 and owners[-1] not in (GROUP, *leavers) and at > self.start:
                 self.add(at, "away", who=owners[-1], until=at + DAY - MINUTE * dice.choice((0, 20)))
                 if dice.random() < 0.2:
                     self.add(at + 3 * HOUR, "back", who=owners[-1])
 
-    def undos(self):
+    def undos(self, first_customer, chance):
         """Only an action with no other of its case nearby is undone, so that the undo restores the state before it."""
         for i, action in enumerate(self.actions):
-            if action.customer > PLAIN_CUSTOMERS and action.verb not in ("complaint", "reject") and self.dice.random() < 0.15:
+            can_be_undone = action.customer >= first_customer and action.verb not in ("complaint", "threat", "reject")
+            if can_be_undone and self.dice.random() < chance:
                 nearby = [a for a in self.actions if a.customer == action.customer and abs(a.at - action.at) <= UNDO_LIMIT]
                 undone_at = action.at + self.dice.randint(1, 9) * MINUTE
                 if nearby == [action] and undone_at.minute != 0:

@@ -5,15 +5,18 @@ from .company import DAY, HOUR
 OPENS, CLOSES = 9 * HOUR, 17 * HOUR
 
 
+def is_working_day(person, day):
+    return person.works_on(day) if person.days else day != person.holiday
+
+
 def shifts(person, at):
     """Yields the start and end of each period of work from this time on. Without working hours, all but a holiday is working time."""
-    midnight = person.midnight(at)
+    opens, closes = (OPENS, CLOSES) if person.days else (0 * HOUR, DAY)
+    day = person.day(at)
     while True:
-        start, end = (midnight + OPENS, midnight + CLOSES) if person.days else (midnight, midnight + DAY)
-        is_working_day = person.works_on(midnight.date()) if person.days else midnight.date() != person.holiday
-        if is_working_day and at < end:
-            yield max(at, start), end
-        midnight += DAY
+        if is_working_day(person, day) and at < (end := person.instant(day, closes)):
+            yield max(at, person.instant(day, opens)), end
+        day += DAY
 
 
 def next_at_work(person, at):
@@ -30,8 +33,9 @@ def after_working_time(person, at, duration):
 
 def after_working_days(person, at, days):
     """The same time of day, or the next working time after it. From a day without work, the next start of work is day one."""
-    working_days = shifts(person, person.midnight(at) + DAY)
-    for _ in range(days):
-        start, _ = next(working_days)
-    is_from_working_day = next_at_work(person, person.midnight(at)) < person.midnight(at) + DAY
-    return next_at_work(person, person.midnight(start) + (at - person.midnight(at))) if is_from_working_day else start
+    day = person.day(at)
+    time_of_day = person.clock(at, day) if is_working_day(person, day) else 0 * HOUR
+    while days:
+        day += DAY
+        days -= is_working_day(person, day)
+    return next_at_work(person, person.instant(day, time_of_day))

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from .company import CATCH_ALL, GROUP, MEMBERS
+from .company import CATCH_ALL
 
 
 @dataclass(frozen=True)
@@ -23,10 +23,6 @@ TABLE = {
     "resolution": Row("outcome", "due", can_be_silenced=True),
 }
 TIMED_CALLS = ("plan", "appointment")
-
-
-def people_of(party):
-    return set(MEMBERS) if party == GROUP else {party}
 
 
 def next_manager(roles, who):

@@ -6,7 +6,7 @@ from datetime import datetime
 
 from .actions import EVENTS, OWNER
 from .cases import Case
-from .company import DAY, MINUTE, NEVER, START, ZONES
+from .company import DAY, MINUTE, NEVER, Person
 from .deadlines import DeadlineCheck
 from .escalations import check_managers_have_heard, note_escalation
 from .gained_work import GainedWorkCheck
@@ -30,9 +30,9 @@ def checkpoints(history):
     """The times at which something may be due without an action, each with the zone in which work has just begun, if any."""
     found = [(action.until, "") for action in history.actions if action.verb == "away"]
     for zone in {"UTC", *(person.zone for person in history.company.people.values())}:
-        for day in range((history.end - START).days + 1):
-            midnight = START.replace(tzinfo=ZONES[zone]) + day * DAY
-            found += [(midnight, ""), (midnight + OPENS + MINUTE / 2, zone)]
+        resident = Person(zone=zone)
+        for day in (history.start.date() + i * DAY for i in range((history.end - history.start).days + 1)):
+            found += [(resident.instant(day), ""), (resident.instant(day, OPENS + MINUTE / 2), zone)]
     return deque([*sorted(found), (NEVER, "")])
 
 

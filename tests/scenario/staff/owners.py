@@ -35,7 +35,7 @@ class OwnerCheck:
 
     def members(self, case):
         """A group prefers a member who is at work, and then one who starts work before the deadline."""
-        present = {who for who in MEMBERS if not self.roles.is_absent(who)}
+        present = {who for who in MEMBERS[GROUP] if not self.roles.is_absent(who)}
         starts = {who: next_at_work(self.roles.last_rows[who], self.model.now) for who in present}
         at_work = {who for who in present if starts[who] == self.model.now}
         in_time = {who for who in present if starts[who] < case.call_by}
@@ -131,9 +131,9 @@ class OwnerCheck:
             rerouted = self.after_transfer(case, SPECIALIST)
             if any(tenure.owner != case.owner for tenure in rerouted):  # otherwise nothing is transferred
                 self.expected[number] = rerouted
-        elif case.owner == GROUP and action.who in MEMBERS and action.verb in ("attempt", "contact", "appointment"):
+        elif action.who in MEMBERS.get(case.owner, ()) and action.verb in ("attempt", "contact", "appointment"):
             needs_cover = case.state == "open" and self.roles.is_absent(action.who)
-            self.expected[number] = {Tenure(GROUP if needs_cover else action.who)}
+            self.expected[number] = {Tenure(case.owner if needs_cover else action.who)}
 
     # ---- the comparison
 

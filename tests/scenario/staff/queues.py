@@ -2,8 +2,9 @@
 
 from collections import defaultdict
 
+from .company import people_of
 from .deadlines import shown, time_of
-from .open_work import TABLE, TIMED_CALLS, actors, assignees, people_of
+from .open_work import TABLE, TIMED_CALLS, actors, assignees
 
 KEY_OF_KIND = {"appointment": "appointment", "reply": "answer"}
 KEY_OF_OWN_KIND = {"call": "call", "outcome": "resolution"}

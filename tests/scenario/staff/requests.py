@@ -3,7 +3,7 @@
 import re
 from functools import partial
 
-from .company import GROUP
+from .company import MEMBERS
 from .messages import ESCALATIONS, REQUESTS, case_number
 from .open_work import TIMED_CALLS, awaits_return
 from .queues import work_entries
@@ -58,7 +58,7 @@ def is_forwarded(model, case, work, reader):
     """A message that cannot be delivered goes to a substitute, but the work stays where it is."""
     roles, who = model.roles, model.assignee(case, work)
     acting_for = partial(roles.acting_for, who, is_covered=awaits_return(roles, who, work))
-    is_unreachable = any(roles.is_rejected(other, FORWARDING) for other in acting_for() - {None, GROUP, reader})
+    is_unreachable = any(roles.is_rejected(other, FORWARDING) for other in acting_for() - {None, *MEMBERS, reader})
     return is_unreachable and reader in acting_for(since=FORWARDING) | acting_for(case.owner, FORWARDING)
 
 

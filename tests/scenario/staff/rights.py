@@ -2,9 +2,9 @@
 
 from collections import defaultdict
 
-from .company import CATCH_ALL, GROUP, MEMBERS
+from .company import CATCH_ALL, MEMBERS, people_of
 from .model import OPERATOR
-from .open_work import actors, assignees, people_of
+from .open_work import actors, assignees
 from .roles import FORWARDING
 
 
@@ -20,8 +20,7 @@ def entitled(model, case):
     """The members of a group keep a case that one of them has claimed, because they may have been calling too."""
     involved = {case.owner} | {who for work in case.items().values() for who in assignees(model, case, work)}
     found = {CATCH_ALL, OPERATOR} | {who for work in case.items().values() for who in actors(model, case, work)}
-    if GROUP in case.last_owners:
-        found |= set(MEMBERS)
+    found |= {member for owner in case.last_owners for member in MEMBERS.get(owner, ())}
     for who in involved:
         found |= with_superiors(model.roles, who)
     return found | forwarded_to(model, case, found)

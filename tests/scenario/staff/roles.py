@@ -42,11 +42,11 @@ class Roles:
         return start
 
     def has_left(self, who):
-        return who != GROUP and (who not in self.company.people or self.company.people[who].leaves <= self.now)
+        return who not in MEMBERS and (who not in self.company.people or self.company.people[who].leaves <= self.now)
 
     def is_absent(self, who):
-        if who == GROUP:
-            return all(map(self.is_absent, MEMBERS))
+        if who in MEMBERS:
+            return all(map(self.is_absent, MEMBERS[who]))
         return self.has_left(who) or self.is_away(who)
 
     def is_away(self, who):
@@ -70,7 +70,8 @@ class Roles:
         return any(channel != ROOM for channel in self.working_channels(who))
 
     def is_rejected(self, who, since=0 * HOUR):
-        return who != GROUP and all(self.rejects(channel, since) for channel in self.last_rows[who].channels.split())
+        channels = self.last_rows[who].channels.split()
+        return who not in MEMBERS and all(self.rejects(channel, since) for channel in channels)
 
     def rejects(self, channel, since):
         fault = self.channel_faults.get(channel)
@@ -119,8 +120,8 @@ class Roles:
 
         is_covered: a substitute has the work, although the absence may have ended."""
         found = set()
-        if who == GROUP:
-            found = {other for member in MEMBERS for other in self.acting_for(member)}
+        if who in MEMBERS:
+            found = {other for member in MEMBERS[who] for other in self.acting_for(member)}
         for other in self.chain(who, but):
             found |= {other, self.day_off_delegate(other)}
             works = all(map(self.last_rows[other].works_today, (self.now, self.now + 7 * HOUR)))  # after 17:00, tomorrow counts too
