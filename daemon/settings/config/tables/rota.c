@@ -196,7 +196,8 @@ static const CsvColumn ROTA_CSV[ROTA_COLUMNS] = {
         [ROTA_UNTIL] = { "until", .aliases = "to|end|end date|last day" },
 };
 
-/* Returns why the row's days cannot be read, or NULL. Without `until`, the shift ends with its first day. */
+/* Returns why the row's days cannot be read, or NULL. Without `until`, the shift ends with its first day. Spreadsheets
+ * export a day with the time 00:00, so `until` includes such a day, unless `from` has a real time of day. */
 static const char *row_time_read(Loader *l, const CsvRow *row, DateOrder order, const Zone *zone, Interval *ret)
 {
         DateTime bounds[ROTA_COLUMNS];
@@ -209,8 +210,12 @@ static const char *row_time_read(Loader *l, const CsvRow *row, DateOrder order, 
                                 .data;
         }
         ret->from = date_bound(bounds[ROTA_FROM], false, zone);
-        ret->until = has_end ? date_bound(bounds[ROTA_UNTIL], true, zone)
-                             : zone_day_begins(zone, zone_day(zone, ret->from) + 1);
+        if (!has_end)
+                ret->until = zone_day_begins(zone, zone_day(zone, ret->from) + 1);
+        else if (bounds[ROTA_UNTIL].has_time && !is_midnight(zone, ret->from))
+                ret->until = datetime_instant(&bounds[ROTA_UNTIL], zone);
+        else
+                ret->until = date_bound(bounds[ROTA_UNTIL], true, zone);
         return wall_before(ret->from, ret->until) ? NULL : "\"until\" is earlier than \"from\"";
 }
 
