@@ -3,6 +3,7 @@
 #include "case/follow_up.h"
 #include "case/overdue.h"
 #include "case/resolution_history.h"
+#include "case/work.h"
 
 /* The limit of 30 days applies if the case has moved to a policy without a resolution deadline. */
 static const Delay AT_MOST_WITHOUT_POLICY = { DELAY_ELAPSED, { 30 * INT64_C(86400) * 1000000 } };
@@ -25,7 +26,8 @@ static WallTime extension_end(const LadderScene *scene, const Case *c, WallTime 
         const Delay at_most = scene->policy->has_resolution ? scene->policy->resolve_at_most : AT_MOST_WITHOUT_POLICY;
         WallTime last = kept_until;
         for (size_t i = 0; i < c->follow_ups.count; i++)
-                last = wall_later(last, resolution_time_for_work(scene, &c->follow_ups.items[i]));
+                if (follow_up_is_open(c, &c->follow_ups.items[i]))
+                        last = wall_later(last, resolution_time_for_work(scene, &c->follow_ups.items[i]));
         return wall_earlier(last, ladder_delay_from(scene, at_most, began_at));
 }
 
