@@ -37,8 +37,15 @@ Party owner_cover(Txn *tx, Party owner, CaseEvent *event)
         return found.party;
 }
 
+bool deadline_resumes(const Case *c, const CaseEvent *event)
+{
+        return event->submitted_at.us == c->submitted_at.us && wall_is_set(c->window_ends_at) && !event->changes_policy;
+}
+
 WallTime deadline_for(const LadderScene *scene, const Case *c, const CaseEvent *event)
 {
+        if (event->kind != EVENT_FLAGGED && wall_is_set(event->submitted_at) && deadline_resumes(c, event))
+                return c->window_ends_at;
         return wall_is_set(event->submitted_at) ? ladder_deadline(scene, event->submitted_at) : case_call_by(c);
 }
 

@@ -138,12 +138,9 @@ int case_hand_over(Txn *tx, Subject *s, bool *ret_is_done)
 void event_start_escalation(Txn *tx, Subject *s, CaseMode mode, WallTime submitted, CaseEvent *event)
 {
         Routed routed;
-        /* A deadline that resumes keeps its end, even if the owner or the calendar has changed. */
-        const bool resumes =
-                submitted.us == s->c.submitted_at.us && wall_is_set(s->c.window_ends_at) && !event->changes_policy;
         event->submitted_at = s->scene.submitted_at = submitted;
         event->window_ends_at = s->scene.window_ends_at =
-                resumes ? s->c.window_ends_at : ladder_deadline(&s->scene, submitted);
+                deadline_resumes(&s->c, event) ? s->c.window_ends_at : ladder_deadline(&s->scene, submitted);
         if (s->response) {
                 route_resolve(&tx->config->routes, &tx->config->roster, s->response, s->c.severity, tx->now, tx->arena, &routed);
                 s->scene.inform = routed.inform;

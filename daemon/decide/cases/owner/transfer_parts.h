@@ -6,6 +6,8 @@
 
 /* assignment.c: each function may replace the owner, and records the result and its reason in the event. */
 void choice_add(const Txn *tx, CaseEvent *event, Text more); /* one more reason, for `why` */
+/* A deadline that the event resumes keeps its end, even if the owner or the calendar has changed. */
+bool deadline_resumes(const Case *c, const CaseEvent *event);
 /* Returns the deadline that the event starts for the scene's owner, or else the one that the case has. */
 WallTime deadline_for(const LadderScene *scene, const Case *c, const CaseEvent *event);
 /* Returns the owner, or their substitute if they are away. */
