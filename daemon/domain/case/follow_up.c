@@ -32,9 +32,8 @@ static Party keeper_of(const LadderScene *scene, const Case *c, const FollowUp *
         const Work work = work_of(c, f, &staff, arena);
         if (work.cover != COVER_AWAY || !work.assignee.person)
                 return work.assignee;
-        const WallTime back_at = absence_back_at(staff.absences, work.assignee.person->id, scene->now);
-        if (wall_before(back_at, ladder_next_at_work(scene, work.acting, scene->now))) /* The assignee is at work first. */
-                return work.assignee;
+        if (wall_before(work.back_at, ladder_next_at_work(scene, work.acting, scene->now)))
+                return work.assignee; /* They are at work first. */
 
         Person *covered = arena_new_of(arena, Person);
         *covered = *work.assignee.person;

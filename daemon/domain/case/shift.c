@@ -24,17 +24,15 @@ Hours shift_hours(const DutyShift *shift, Party party)
         return hours;
 }
 
-bool case_shift_follows_absence(const Case *c, AbsenceList absences, WallTime at, WallTime due)
+WallTime case_shift_after_absence(const Case *c, AbsenceList absences, WallTime at)
 {
         const Absence *absence = c->shift.count > 0 ? absence_until_return(absences, c->owner, at) : NULL;
         if (!absence)
-                return false;
+                return WALL_NEVER;
         const WallTime ends_at =
                 absence_ends(absences, c->owner, wall_earlier(at, (WallTime){ absence->until.us - 1 }));
-        for (size_t i = 0; i < c->shift.count; i++) {
-                const Interval *time = &c->shift.items[i];
-                if (wall_before(wall_later(ends_at, time->from), wall_earlier(due, time->until)))
-                        return true;
-        }
-        return false;
+        for (size_t i = 0; i < c->shift.count; i++)
+                if (wall_before(ends_at, c->shift.items[i].until))
+                        return wall_later(ends_at, c->shift.items[i].from);
+        return WALL_NEVER;
 }

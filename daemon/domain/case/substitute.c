@@ -31,7 +31,7 @@ Substitute substitute_find(const Staff *staff, Party party, Covering covering, T
 bool case_waits_for_absent_owner(const Case *c, AbsenceList absences, WallTime at)
 {
         if (c->state == CASE_OPEN && absence_at(absences, c->owner, at) &&
-            case_shift_follows_absence(c, absences, at, case_call_by(c)))
+            wall_before(case_shift_after_absence(c, absences, at), case_call_by(c)))
                 return true;
 
         const FollowUp *appointment = c->state == CASE_OPEN ? follow_up_appointment(c->follow_ups, at) : NULL;

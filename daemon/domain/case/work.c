@@ -68,6 +68,16 @@ static Party work_assignee(const Case *c, const Work *work, const Staff *staff)
         return party_is_somebody(named) ? named : staff->catch_all;
 }
 
+/* The owner's shift counts as working time, so it can bring their return forward. */
+static WallTime work_back_at(const Case *c, const Work *work, const Staff *staff)
+{
+        const Text assignee = party_id(work->assignee);
+        const WallTime back_at = absence_back_at(staff->absences, assignee, staff->now);
+        if (!text_equal(assignee, c->owner))
+                return back_at;
+        return wall_earlier(back_at, wall_later(staff->now, case_shift_after_absence(c, staff->absences, staff->now)));
+}
+
 bool work_waits_for_assignee(const Work *work, const Staff *staff)
 {
         const AbsenceRule rule = work_rules(work->kind)->if_away;
@@ -75,7 +85,7 @@ bool work_waits_for_assignee(const Work *work, const Staff *staff)
                 return true;
 
         const Text assignee = party_id(work->assignee);
-        const WallTime back_at = absence_back_at(staff->absences, assignee, staff->now);
+        const WallTime back_at = work->back_at;
         const bool is_due_after_return = !wall_before(work->due_at, back_at);
         if (rule == ABSENCE_RULE_COVER_IF_DUE)
                 return is_due_after_return;
@@ -96,7 +106,7 @@ static Substitute work_substitute(const Case *c, const Work *work, const Staff *
         if (work_waits_for_assignee(work, staff))
                 return (Substitute){ COVER_NONE };
         const bool is_owners = text_equal(party_id(work->assignee), c->owner);
-        if (is_owners && case_shift_follows_absence(c, staff->absences, staff->now, work->due_at))
+        if (is_owners && !wall_before(staff->now, case_shift_after_absence(c, staff->absences, staff->now)))
                 return (Substitute){ COVER_NONE };
 
         const Covering covering = rules->is_covered_on_day_off ? COVERING_REQUESTS : COVERING_CURRENT_WORK;
@@ -114,6 +124,7 @@ Work work_of(const Case *c, const FollowUp *f, const Staff *staff, Arena *arena)
         work.is_overdue = work_is_overdue(c, &work, staff->now);
 
         work.assignee = work_assignee(c, &work, staff);
+        work.back_at = work_back_at(c, &work, staff);
         work.acting = work.assignee;
         const Substitute substitute = work_substitute(c, &work, staff, arena);
         if (party_is_somebody(substitute.party)) {

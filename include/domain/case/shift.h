@@ -18,6 +18,6 @@ bool shift_is_held_by(const DutyShift *shift, Party party);
 /* Returns the party's working hours, with the shift if it is theirs. */
 Hours shift_hours(const DutyShift *shift, Party party);
 
-/* Returns whether the owner is absent or not yet back at `at`, but has a part of the case's shift after that absence and
- * before `due`. Somebody who takes Friday off for Saturday's duty needs no substitute on Saturday. */
-bool case_shift_follows_absence(const Case *c, AbsenceList absences, WallTime at, WallTime due);
+/* If the owner is absent or not yet back at `at`, returns their first moment in the case's shift after that absence.
+ * Otherwise, or if there is none, returns WALL_NEVER. Somebody who takes Friday off is back for Saturday's duty. */
+WallTime case_shift_after_absence(const Case *c, AbsenceList absences, WallTime at);

@@ -85,6 +85,7 @@ typedef struct Work {
         CoverWhy cover;            /* COVER_AWAY or COVER_DAY_OFF if a substitute acts; otherwise COVER_NONE */
         WallTime starts_at;        /* There is nothing to do before; may be unset. */
         WallTime due_at;           /* may be unset */
+        WallTime back_at;          /* when an absent assignee is at work again for this case; otherwise the present */
         bool is_overdue, is_silenced;
         bool is_scheduled; /* A planned call or an appointment of the same list stands for this item. */
 } Work;

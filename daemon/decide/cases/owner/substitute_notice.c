@@ -16,7 +16,7 @@ static bool work_needs_notice(const Work *work, const Staff *staff)
                 return false;
         if (work_is_timed_call(work) && wall_before(work->due_at, staff->now))
                 return false; /* The question whether it took place follows anyway. */
-        return wall_before(work->due_at, absence_back_at(staff->absences, work->assignee.person->id, staff->now));
+        return wall_before(work->due_at, work->back_at);
 }
 
 /* Returns when the cover began. All days off count as one, so that each week does not repeat the notice. */
