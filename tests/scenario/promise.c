@@ -45,6 +45,17 @@ static const char *steps_difference(const Case *a, const Case *b)
         return found;
 }
 
+static const char *shift_difference(const Case *a, const Case *b)
+{
+        const char *found = NULL;
+        SAME_NUMBER(shift.count);
+        for (size_t i = 0; i < a->shift.count && !found; i++) {
+                SAME_TIME(shift.items[i].from);
+                SAME_TIME(shift.items[i].until);
+        }
+        return found;
+}
+
 /* The first field in which they differ; NULL: none. */
 static const char *case_difference(const Case *a, const Case *b)
 {
@@ -137,7 +148,7 @@ static const char *case_difference(const Case *a, const Case *b)
                 SAME_TIME(follow_ups.items[i].next_at);
                 SAME_TIME(follow_ups.items[i].notified_at);
         }
-        return found ? found : steps_difference(a, b);
+        return found ?: shift_difference(a, b) ?: steps_difference(a, b);
 }
 
 /* S5: the events replayed give the stored case. */
@@ -498,14 +509,28 @@ void forecast_check(World *w)
         foreseen.has_forecast = false;
 }
 
-/* Hours of duty count only for the case that has the shift. A group's members who got its alert in that shift also
- * learn in it that one of them has taken the case. */
-static bool reader_is_at_work(const World *w, const Delivery *d)
+/* Hours of duty count only for the case that has the shift. Whoever had it also hears in it of the event by which
+ * somebody else has taken the case. */
+static bool reader_is_at_work(World *w, const Delivery *d)
 {
-        Hours hours = delivery_reader_hours(d, w->stage.now);
-        if (d->message == MESSAGE_CLAIMED && d->about->c && !delivery_is_to_former_owner(d))
-                hours.extra = d->about->c->shift;
-        return hours_is_open(&hours, d->about->reader->zone, w->stage.now);
+        const Person *reader = d->about->reader;
+        const Hours hours = delivery_reader_hours(d, w->stage.now);
+        if (hours_is_open(&hours, reader->zone, w->stage.now))
+                return true;
+        const int32_t sequence = d->about->c ? delivery_causing_event(d, d->about->c) : 0;
+        const bool is_news = d->message == MESSAGE_CLAIMED || d->message == MESSAGE_CONTACTED ||
+                             d->message == MESSAGE_CLOSED;
+        if (sequence < 2 || !is_news)
+                return false;
+
+        CaseEvent event;
+        Case before;
+        check(w,
+              store_case_then(session_store(w->stage.session), d->case_number, sequence - 1, w->arena, &event, &before),
+              "read a case");
+        const DutyShift shift = case_shift(&before, &w->stage.config->roster, w->stage.now);
+        const Hours former = shift_hours(&shift, (Party){ .person = reader });
+        return hours_is_open(&former, reader->zone, w->stage.now);
 }
 
 /* It comes at night only with something that may. */

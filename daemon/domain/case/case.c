@@ -274,12 +274,10 @@ static void ladder_stop(CaseWork *w)
         questions_drop(w);
 }
 
-/* A member who takes a case of their group has the group's shift. */
+/* An undo has the shift that it restores, even if that is none. */
 static bool shift_stays(const Case *c, const CaseEvent *e)
 {
-        if (e->shift.count > 0)
-                return false;
-        return text_equal(c->owner, e->owner) || (c->owner_is_group && e->kind != EVENT_ASSIGN);
+        return e->shift.count == 0 && e->kind != EVENT_UNDO && text_equal(c->owner, e->owner);
 }
 
 static void owner_change(CaseWork *w)

@@ -107,9 +107,10 @@ const Person *ladder_day_off_owner(const LadderScene *scene, WallTime deadline)
         const Person *p = scene->owner.person;
         if (!p || p->covered_weekdays == 0)
                 return NULL;
-        const WallTime start = hours_next_open(&p->hours, p->zone, scene->now);
-        if (!wall_before(deadline, ladder_delay_from(scene, scene->policy->least_notice, start)))
+        const WallTime at_work = ladder_next_at_work(scene, scene->owner, scene->now);
+        if (!wall_before(deadline, ladder_delay_from(scene, scene->policy->least_notice, at_work)))
                 return NULL;
+        const WallTime start = hours_next_open(&p->hours, p->zone, scene->now);
         /* If the deadline passes at the weekend, a delegate who starts on Monday is still better than waiting for Thursday. */
         const Staff staff = ladder_staff(scene);
         const Person *delegate = staff_next_day_off_cover(&staff, p, wall_later(deadline, start)).delegate;

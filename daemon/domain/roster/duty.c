@@ -109,12 +109,10 @@ static OnDutyList rota_find(const DutyPlan *plan, const Staff *staff, ShiftDraft
 /* A group's own hours are its members' shift, whatever hours they have themselves. */
 static IntervalList group_shift(const Group *group, WallTime now, ShiftDraft shift, Arena *arena)
 {
-        if (!group->has_own_hours)
-                return (IntervalList){ 0 };
         shift.items = arena_array(arena, Interval, shift.max);
         WorkSpan *spans = arena_array(arena, WorkSpan, (4 * shift.max));
-        const size_t count =
-                hours_spans(&group->hours, group->zone, now, wall_add(shift.until, SPAN_DAY), spans, 4 * shift.max);
+        const WallTime horizon = wall_add(shift.until, span_times(SPAN_DAY, 2 * (int64_t)shift.max));
+        const size_t count = hours_spans(&group->hours, group->zone, now, horizon, spans, 4 * shift.max);
         for (size_t i = 0; i < count; i++)
                 if (!spans[i].closure && !shift_add(&shift, (Interval){ spans[i].from, spans[i].until }))
                         break;
@@ -132,9 +130,10 @@ OnDutyList duty_find(const DutyPlan *plan, const Staff *staff, WallTime until, s
                 return (OnDutyList){ 0 };
         OnDuty *on_duty = arena_new_of(arena, OnDuty);
         on_duty->party = desk;
-        if (desk.group)
-                on_duty->shift = group_shift(desk.group, staff->now, empty, arena);
-        return (OnDutyList){ on_duty, 1 };
+        if (!desk.group || !desk.group->has_own_hours)
+                return (OnDutyList){ on_duty, 1 };
+        on_duty->shift = group_shift(desk.group, staff->now, empty, arena);
+        return (OnDutyList){ on_duty, on_duty->shift.count > 0 };
 }
 
 OnDutyList duty_find_of_week(const DutyPlan *plan, const Staff *staff, Arena *arena)

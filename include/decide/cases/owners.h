@@ -5,6 +5,8 @@
 
 /* assignment.c */
 void event_owner(CaseEvent *event, Party owner);
+/* Gives the event's owner the case's shift, if that is their group's and they have none of their own. */
+void event_inherit_shift(const Txn *tx, const Case *c, CaseEvent *event);
 /* Returns the party, or their substitute for new work if they are away. */
 Party party_or_substitute(Txn *tx, Party party);
 const Person *person_or_stand_in(Txn *tx, Text id); /* they, or the one person who stands in; NULL: they have left */

@@ -38,6 +38,7 @@ typedef struct CaseTransfer {
         Party to;            /* the wanted owner; after transfer_choose(), the chosen one */
         Text named;          /* optional: a person who gets the case even on a day off */
         uint8_t step;        /* TRANSFER_STEP: the step's index in the policy */
+        Party wanted;        /* set by transfer_choose(): what `to` was before */
         IntervalList shift;  /* set by transfer_choose(): the hours in which `to` is on duty for this case */
         bool is_over_budget; /* set by transfer_choose(): nobody has room, so the alert waits for the next day */
 } CaseTransfer;

@@ -79,6 +79,7 @@ static bool act_takes(Txn *tx, Subject *s, const Act *act, CaseEvent *event)
                 return false; /* they will not try again */
         Party owner = roster_party(&tx->config->roster, act->by, tx->now);
         event_owner(event, owner);
+        event_inherit_shift(tx, &s->c, event);
         s->scene.owner = owner;
         return true;
 }

@@ -221,13 +221,17 @@ static bool ladder_has_moved(const Past *p, int32_t undone)
         return false;
 }
 
-/* Chooses who has an open case after the undo. An absent owner keeps it if it waits for their return. */
+/* Chooses who has an open case after the undo. An absent owner keeps it if it waits for their return. An owner who
+ * keeps it also keeps the shift that they had, whatever the rota says by now. */
 static int restored_owner_choose(Txn *tx, Subject *s, CaseTransfer *transfer, CaseEvent *event)
 {
         const Case *back = event->back;
         event->cover = back->cover;
         if (party_is_somebody(transfer->to) && case_waits_for_absent_owner(back, s->scene.absences, tx->now))
                 return 0;
+        if (!owner_is_gone(tx, back->owner) && text_equal(party_id(party_or_substitute(tx, transfer->to)), back->owner))
+                return 0;
+        event->shift = transfer->shift = (IntervalList){ 0 };
         transfer->to = owner_or_successor(tx, s, back->owner);
         return transfer_choose(tx, s, transfer, event);
 }
@@ -457,6 +461,7 @@ int resolve_undo(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         event->owner_is_group = back->owner_is_group;
         const Party owner = roster_party(&tx->config->roster, back->owner, tx->now);
         CaseTransfer transfer = { undone->kind == EVENT_ASSIGN ? TRANSFER_UNDO_OF_ASSIGNMENT : TRANSFER_UNDO, owner };
+        event->shift = transfer.shift = back->shift;
         if (back->state == CASE_OPEN)
                 event->resolve_by_policy = resolution_due_time_to_restore(&s->c, back);
         if (back->state == CASE_OPEN)
@@ -471,8 +476,9 @@ int resolve_undo(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 event->tells = tells_of_undo(tx, s, &m, act, event, undone);
         undo_say(s, act, undone, back);
         r = transfer_plan(tx, s, &transfer, event);
+        /* The resolution deadline counts in the hours of whoever has the case again. */
         if (back->state == CASE_CONTACTED && party_is_somebody(owner))
-                subject_scene(tx, s, owner); /* The resolution deadline counts in the hours of whoever has the case again. */
+                transfer_scene(tx, s, &transfer);
         return r;
 }
 

@@ -15,6 +15,14 @@ void event_owner(CaseEvent *event, Party owner)
         event->owner_is_group = owner.group != NULL;
 }
 
+void event_inherit_shift(const Txn *tx, const Case *c, CaseEvent *event)
+{
+        if (event->shift.count > 0 || event->kind == EVENT_UNDO || !c->owner_is_group)
+                return;
+        if (group_has(roster_group(&tx->config->roster, c->owner), event->owner))
+                event->shift = c->shift;
+}
+
 void choice_add(const Txn *tx, CaseEvent *event, Text more)
 {
         event->choice = event->choice.data ? arena_join(tx->arena, event->choice, TEXT("; "), more) : more;

@@ -10,7 +10,9 @@ typedef struct Chance {
 } Chance;
 
 typedef struct DutySearch {
-        LadderScene scene;
+        LadderScene scene;    /* of the owner who has been chosen so far */
+        Chance of_owner;      /* without any new shift */
+        const DutyPlan *plan; /* the case's; may be NULL */
         WallTime deadline;
         bool is_inherited;
         Text excluded; /* an absent owner, from whom the case is being handed over */
@@ -57,27 +59,109 @@ static bool is_or_has(Party party, Party other)
         return text_equal(party_id(party), party_id(other)) || party_includes(party, party_id(other));
 }
 
-/* Returns the owner if their own duty gives them enough time, or else the first who has enough, or else whoever has
- * most. That is nobody unless it is more than the owner has without duty. */
-static Chance best_chance(const DutySearch *search, OnDutyList list, Chance of_owner, bool may_replace)
+/* ---- the search -------------------------------------------------------------------------------------------------- */
+
+/* The routed owner's unit chooses the duty, whoever has had the case since. */
+static int plan_find(Txn *tx, const Subject *s, const CaseTransfer *t, const CaseEvent *event, const DutyPlan **ret)
 {
-        const Party owner = of_owner.who.party;
-        Chance best = { .time = of_owner.time };
-        for (size_t i = 0; i < list.count; i++) {
-                const bool is_owner = is_or_has(list.items[i].party, owner);
-                if (!is_owner && (!may_replace || text_equal(party_id(list.items[i].party), search->excluded)))
-                        continue;
-                const Chance chance =
-                        chance_of_duty(search, (OnDuty){ is_owner ? owner : list.items[i].party, list.items[i].shift });
-                if (chance.time.us <= of_owner.time.us)
-                        continue;
-                if (is_owner && chance.is_enough)
-                        return chance;
-                if (!best.is_enough && (chance.is_enough || chance.time.us > best.time.us))
-                        best = chance;
+        const Config *config = tx->config;
+        Party routed = t->wanted;
+        if (s->c.state != CASE_NEW) {
+                Subject today = *s;
+                today.c.severity = MAX_OF(s->c.severity, event->severity);
+                const int r = subject_answer(tx, &today);
+                if (r < 0)
+                        return r;
+                routed = owner_successor(tx, &today);
         }
-        return best;
+        *ret = duty_plan_find(config->duty_plans, config->duty_plan_count,
+                              party_unit(&config->roster, routed, tx->now));
+        return 0;
 }
+
+static int search_begin(Txn *tx, const Subject *s, const CaseTransfer *t, const CaseEvent *event, DutySearch *ret)
+{
+        Subject theirs = *s;
+        subject_scene(tx, &theirs, t->to);
+        DutySearch search = {
+                .scene = theirs.scene,
+                .deadline = deadline_for(&theirs.scene, &s->c, event),
+                .is_inherited = event->kind == EVENT_ASSIGN,
+                .excluded = t->reason == TRANSFER_ABSENCE ? s->c.owner : TEXT_NONE,
+        };
+        search.of_owner = chance_of_party(&search, t->to, (DutyShift){ 0 });
+        const int r = plan_find(tx, s, t, event, &search.plan);
+        if (r < 0)
+                return r;
+        *ret = search;
+        return 0;
+}
+
+/* Lists those who are on duty now or before the deadline, each with the shift that the case would store. */
+static OnDutyList plan_list(Txn *tx, const DutySearch *search, const DutyPlan *plan)
+{
+        const Staff staff = txn_staff(tx);
+        const WallTime until = wall_later(search->deadline, (WallTime){ tx->now.us + 1 });
+        const OnDutyList list = duty_find(plan, &staff, until, SHIFT_INTERVALS_MAX, tx->arena);
+        for (size_t i = 0; i < list.count; i++)
+                list.items[i].shift =
+                        shift_cut_into_days(list.items[i].shift, party_zone(list.items[i].party), tx->now, tx->arena);
+        return list;
+}
+
+/* Keeps the first chance that is enough, or else the one with most time. */
+static void chance_offer(Chance *best, Chance chance)
+{
+        if (!best->is_enough && (chance.is_enough || chance.time.us > best->time.us))
+                *best = chance;
+}
+
+/* The owner's own duty. */
+typedef struct OwnDuty {
+        Chance best;    /* nobody's, unless it gives more time than the owner has without duty */
+        Chance running; /* nobody's, unless the owner is on duty at this moment */
+} OwnDuty;
+
+static void own_duty_add(Txn *tx, const DutySearch *search, const DutyPlan *plan, OwnDuty *own)
+{
+        const Party owner = search->scene.owner;
+        const OnDutyList list = plan_list(tx, search, plan);
+        for (size_t i = 0; i < list.count; i++) {
+                const IntervalList shift = list.items[i].shift;
+                if (!is_or_has(list.items[i].party, owner))
+                        continue;
+                const Chance chance = chance_of_duty(search, (OnDuty){ owner, shift });
+                chance_offer(&own->best, chance);
+                const bool has_begun = shift.count > 0 && !wall_before(tx->now, shift.items[0].from);
+                if (has_begun && !party_is_somebody(own->running.who.party))
+                        own->running = chance;
+        }
+}
+
+/* Somebody who is on duty is at work, whichever plan says so. The case's plan is asked first. */
+static OwnDuty own_duty_find(Txn *tx, const DutySearch *search)
+{
+        const Config *config = tx->config;
+        OwnDuty own = { .best = { .time = search->of_owner.time } };
+        if (search->plan)
+                own_duty_add(tx, search, search->plan, &own);
+        for (size_t i = 0; i < config->duty_plan_count; i++)
+                if (&config->duty_plans[i] != search->plan)
+                        own_duty_add(tx, search, &config->duty_plans[i], &own);
+        return own;
+}
+
+static void others_offer(Txn *tx, const DutySearch *search, Chance *best)
+{
+        const OnDutyList list = plan_list(tx, search, search->plan);
+        for (size_t i = 0; i < list.count; i++) {
+                const Party party = list.items[i].party;
+                if (!is_or_has(party, search->scene.owner) && !text_equal(party_id(party), search->excluded))
+                        chance_offer(best, chance_of_duty(search, list.items[i]));
+        }
+}
+
+/* ---- the choice -------------------------------------------------------------------------------------------------- */
 
 /* The absent owner, and not their substitute, is the one who usually has this customer. */
 static int owner_replace(Txn *tx, const Subject *s, Party on_duty, CaseTransfer *t, CaseEvent *event)
@@ -87,48 +171,66 @@ static int owner_replace(Txn *tx, const Subject *s, Party on_duty, CaseTransfer 
                    arena_join(tx->arena, party_id(t->to), TEXT(" has too little working time before the deadline: "),
                               party_id(on_duty), TEXT(" is on duty")));
         event->cover = (Cover){ COVER_DUTY, has_usual_owner ? event->cover.of : party_id(t->to) };
-        if (text_equal(event->cover.of, party_id(on_duty)))
-                event->cover = (Cover){ 0 };
         t->to = on_duty;
         event_owner(event, on_duty);
-        return owner_choose_member(tx, s, &t->to, event);
+        const int r = owner_choose_member(tx, s, &t->to, event);
+        if (r < 0)
+                return r;
+
+        /* Nobody takes over from a usual owner who gets the alert too. */
+        const Text usual = event->cover.of;
+        const bool is_present_member =
+                group_has(t->to.group, usual) && !absence_at(session_absences(tx->session), usual, tx->now);
+        if (text_equal(party_id(t->to), usual) || is_present_member)
+                event->cover = (Cover){ 0 };
+        return 0;
 }
 
-int owner_cover_by_duty(Txn *tx, const Subject *s, Party wanted, bool may_replace, CaseTransfer *t, CaseEvent *event)
+/* Returns 1 if somebody has taken the case. */
+static int chance_take(Txn *tx, const Subject *s, Chance chance, CaseTransfer *t, CaseEvent *event)
 {
-        const Config *config = tx->config;
-        if (config->duty_plan_count == 0)
+        if (!party_is_somebody(chance.who.party))
                 return 0;
-        const DutyPlan *plan = duty_plan_find(config->duty_plans, config->duty_plan_count,
-                                              party_unit(&config->roster, wanted, tx->now));
-        if (!plan)
-                return 0;
-
-        Subject theirs = *s;
-        subject_scene(tx, &theirs, t->to);
-        const DutySearch search = {
-                .scene = theirs.scene,
-                .deadline = deadline_for(&theirs.scene, &s->c, event),
-                .is_inherited = event->kind == EVENT_ASSIGN,
-                .excluded = t->reason == TRANSFER_ABSENCE && event->cover.why == COVER_AWAY ? s->c.owner : TEXT_NONE,
-        };
-        const Chance of_owner = chance_of_party(&search, t->to, (DutyShift){ 0 });
-        if (of_owner.is_enough || !wall_before(tx->now, search.deadline))
-                return 0;
-
-        /* An owner who is the event's author is at work. */
-        const bool is_at_work = text_equal(party_id(t->to), event->by);
-        const Staff staff = txn_staff(tx);
-        const OnDutyList list = duty_find(plan, &staff, search.deadline, SHIFT_INTERVALS_MAX, tx->arena);
-        const Chance best = best_chance(&search, list, of_owner, may_replace && !is_at_work);
-        if (!party_is_somebody(best.who.party))
-                return 0;
-
-        event->shift = t->shift = best.who.shift;
-        if (text_equal(party_id(best.who.party), party_id(t->to))) {
+        event->shift = t->shift = chance.who.shift;
+        if (text_equal(party_id(chance.who.party), party_id(t->to))) {
                 choice_add(tx, event, arena_join(tx->arena, party_id(t->to), TEXT(" is on duty")));
                 return 1;
         }
-        const int r = owner_replace(tx, s, best.who.party, t, event);
+        const int r = owner_replace(tx, s, chance.who.party, t, event);
         return r < 0 ? r : 1;
+}
+
+int owner_keep_on_own_duty(Txn *tx, const Subject *s, bool is_staffs_choice, CaseTransfer *t, CaseEvent *event)
+{
+        if (tx->config->duty_plan_count == 0)
+                return 0;
+        DutySearch search;
+        const int r = search_begin(tx, s, t, event, &search);
+        if (r < 0)
+                return r;
+        if (search.of_owner.is_enough && !is_staffs_choice)
+                return 0;
+
+        const OwnDuty own = own_duty_find(tx, &search);
+        if (own.best.is_enough && !search.of_owner.is_enough)
+                return chance_take(tx, s, own.best, t, event);
+        return is_staffs_choice ? chance_take(tx, s, own.running, t, event) : 0;
+}
+
+int owner_cover_by_duty(Txn *tx, const Subject *s, bool may_replace, CaseTransfer *t, CaseEvent *event)
+{
+        if (tx->config->duty_plan_count == 0)
+                return 0;
+        DutySearch search;
+        const int r = search_begin(tx, s, t, event, &search);
+        if (r < 0)
+                return r;
+        if (search.of_owner.is_enough)
+                return 0;
+
+        Chance best = own_duty_find(tx, &search).best;
+        const bool is_at_work = text_equal(party_id(t->to), event->by); /* as the event's author */
+        if (search.plan && may_replace && !is_at_work)
+                others_offer(tx, &search, &best);
+        return chance_take(tx, s, best, t, event);
 }

@@ -60,8 +60,8 @@ static const ReasonRules RULES[TRANSFER_REASON_MAX] = {
                                  .member = MEMBER_IF_NEW_GROUP,
                                  .covers_day_off = true },
         [TRANSFER_RESTART] = { .covers_absence = true, .passes_to_duty = true, .is_unannounced = true },
-        [TRANSFER_UNDO] = { .covers_absence = true },
-        [TRANSFER_UNDO_OF_ASSIGNMENT] = { .covers_absence = true, .moves_work = true },
+        [TRANSFER_UNDO] = { .covers_absence = true, .passes_to_duty = true },
+        [TRANSFER_UNDO_OF_ASSIGNMENT] = { .covers_absence = true, .passes_to_duty = true, .moves_work = true },
 
         /* The other members of the group get the news of the claim instead of a notice. */
         [TRANSFER_CLAIM] = { .steps = STEPS_WITHOUT_ALERT, .is_unannounced = true },
@@ -148,7 +148,7 @@ static bool is_named(const CaseTransfer *t)
 int transfer_choose(Txn *tx, const Subject *s, CaseTransfer *t, CaseEvent *event)
 {
         const ReasonRules *rules = &RULES[t->reason];
-        const Party wanted = t->to;
+        t->wanted = t->to;
         event_owner(event, t->to);
         if (choice_is_final(&s->c, t))
                 return 0;
@@ -164,19 +164,26 @@ int transfer_choose(Txn *tx, const Subject *s, CaseTransfer *t, CaseEvent *event
                         return r;
         }
 
-        /* 3. A delegate covers a day off. */
+        /* 3. Somebody who is on duty has no day off, and keeps the case whatever their budget. */
         const bool is_call_due = call_is_due(&s->c, t, event);
-        if (is_call_due && rules->covers_day_off && !is_named(t))
-                t->to = owner_cover_day_off(tx, s, t->to, event);
-
-        /* 4. Whoever is on duty takes a call that the person cannot make in time, whatever their budget. */
         if (is_call_due) {
-                const int r = owner_cover_by_duty(tx, s, wanted, rules->passes_to_duty && !is_named(t), t, event);
+                const int r = owner_keep_on_own_duty(tx, s, rules->is_by_hand || is_named(t), t, event);
                 if (r != 0)
                         return MIN_OF(r, 0);
         }
 
-        /* 5. The case goes to somebody else, or waits, if the person has used up the week's budget. */
+        /* 4. A delegate covers a day off. */
+        if (is_call_due && rules->covers_day_off && !is_named(t))
+                t->to = owner_cover_day_off(tx, s, t->to, event);
+
+        /* 5. Whoever is on duty takes a call that the person cannot make in time, whatever their budget. */
+        if (is_call_due) {
+                const int r = owner_cover_by_duty(tx, s, rules->passes_to_duty && !is_named(t), t, event);
+                if (r != 0)
+                        return MIN_OF(r, 0);
+        }
+
+        /* 6. The case goes to somebody else, or waits, if the person has used up the week's budget. */
         if (rules->has_budget)
                 return owner_apply_budget(tx, s, &t->to, event, &t->is_over_budget);
         return 0;
@@ -259,6 +266,7 @@ int transfer_plan(Txn *tx, Subject *s, const CaseTransfer *t, CaseEvent *event)
         const bool plans_steps = rules->steps != STEPS_BY_CALLER;
         if (plans_steps)
                 event_owner(event, t->to);
+        event_inherit_shift(tx, &s->c, event);
         if (!rules->is_unannounced)
                 former_owner_notify(tx, s, event);
         usual_owner_notify(tx, s, event);

@@ -21,10 +21,13 @@ Party owner_cover_day_off(Txn *tx, const Subject *s, Party owner, CaseEvent *eve
 int owner_apply_budget(Txn *tx, const Subject *s, Party *owner, CaseEvent *event, bool *ret_waits) MUST_CHECK;
 
 /* duty_cover.c */
+/* Gives t->to their own shift of duty, if they have enough time before the deadline only with it. Whoever staff have
+ * chosen also gets a shift that is running. Returns 1 if it has given one. */
+int owner_keep_on_own_duty(Txn *tx, const Subject *s, bool is_staffs_choice, CaseTransfer *t,
+                           CaseEvent *event) MUST_CHECK;
 /* If t->to has too little time before the deadline, gives them their shift of duty or, if may_replace, gives the case to
- * somebody on duty who has more. The unit of `wanted` selects the duty. Returns 1 if it has done either. */
-int owner_cover_by_duty(Txn *tx, const Subject *s, Party wanted, bool may_replace, CaseTransfer *t,
-                        CaseEvent *event) MUST_CHECK;
+ * somebody on duty who has more. Returns 1 if it has done either. */
+int owner_cover_by_duty(Txn *tx, const Subject *s, bool may_replace, CaseTransfer *t, CaseEvent *event) MUST_CHECK;
 
 /* work_transfer.c */
 /* Completes an event that changes the owner: the former owner's items move or end, as their kind says. */
