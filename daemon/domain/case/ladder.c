@@ -622,6 +622,17 @@ StepList ladder_retime(const LadderScene *scene, const Case *c, Arena *arena)
         return list;
 }
 
+/* A case that waits for the shift of its absent owner has no substitute who could be reminded of the call. */
+static void steps_wait_for_owners_shift(const LadderScene *scene, const Case *c, StepList *list)
+{
+        const WallTime back_at = case_shift_after_absence(c, scene->absences, scene->now);
+        if (!wall_before(back_at, case_call_by(c)))
+                return;
+        for (Step *s = list->items; s < list->items + list->count; s++)
+                if (s->message == MESSAGE_REMINDER && !step_is_about_the_owner(s))
+                        step_not_before(scene, s, back_at);
+}
+
 static WallTime step_limit(const LadderScene *scene, const Case *c, const Step *s)
 {
         if (step_is_retry_reminder(s))
@@ -647,6 +658,7 @@ StepList ladder_limits(const LadderScene *scene, const Case *c, Arena *arena)
         StepList list = steps_copy(c->steps, 0, arena);
         for (Step *s = list.items; s < list.items + list.count; s++)
                 s->due_at = reader_time(scene, s, step_limit(scene, c, s));
+        steps_wait_for_owners_shift(scene, c, &list);
         steps_wait_for_mornings(scene, &list);
         steps_order_help(scene, &list);
         return list;
@@ -793,6 +805,8 @@ StepList ladder_refit(const LadderScene *scene, const Case *c, AlertState alert,
                 ; /* nothing is moved by a time that may be wrong */
         else if (alert == ALERT_ACCEPTED)
                 steps_give_notice(scene, &list, wall_is_set(c->notice_from) ? c->notice_from : told_at);
+        if (!scene->holds)
+                steps_wait_for_owners_shift(scene, c, &list);
         steps_settle(scene, &list);
         if (!scene->holds)
                 steps_collapse_overtaken(scene, &list);
