@@ -6,6 +6,7 @@
 
 #include "../../daemon/interfaces/pages/team.h"
 #include "access/link.h"
+#include "case/deadline.h"
 #include "channels/drivers.h"
 #include "message/layout.h"
 #include "query/work_queue.h"
@@ -58,6 +59,14 @@ static void resolutions_write(JsonWriter *json, const Case *c)
         json_close(json, ']');
 }
 
+static void shift_write(JsonWriter *json, const Case *c)
+{
+        json_field_open(json, "shift", '[');
+        for (size_t i = 0; i < c->shift.count; i++)
+                json_object(json, J_TIME("from", c->shift.items[i].from), J_TIME("until", c->shift.items[i].until));
+        json_close(json, ']');
+}
+
 /* Prints the values that the oracle compares with its own. */
 static void state_print(const World *w, const Case *c, Arena *arena)
 {
@@ -67,7 +76,9 @@ static void state_print(const World *w, const Case *c, Arena *arena)
         json_open(&json, '{');
         json_members(&json, J_TIME("at", w->stage.now), J_INTEGER("line", w->line), J_INTEGER("case", c->number),
                      J_WORD("state", case_state_text(c->state)), J_TIME("call_by", c->window_ends_at),
-                     J_TIME("resolve_by", c->resolve_by), J_TEXT("answerer", reply ? reply->who : TEXT_NONE));
+                     J_TIME("resolve_by", c->resolve_by), J_TEXT("answerer", reply ? reply->who : TEXT_NONE),
+                     J_INTEGER("lacks_time", deadline_current(c).lacks_time));
+        shift_write(&json, c);
         commitments_write(&json, c);
         resolutions_write(&json, c);
         json_close(&json, '}');

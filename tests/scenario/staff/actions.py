@@ -1,6 +1,6 @@
 """The actions of a history, and their statements in a scenario."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 
 from .company import DIRECTOR, NEVER
@@ -42,12 +42,13 @@ STATEMENTS = {
     "move": RELOAD + "\n# {who} now reports to {to}",
     "resign": RELOAD + "\n# {who} leaves at midnight",
     "remove": RELOAD + "\n# {who} is removed",
+    "swap": RELOAD + "\n# {who} and {to} swap their shifts",
     "restart": "restart",
     "look": "",
 }
 # The event that records an action, where its name is not the verb.
 EVENTS = {"complaint": "flagged", "threat": "flagged", "bulk": "assign", "keep": "kept", "write": "note", "reply": "message"}
-CHANNEL_FAULTS, STAFF_CHANGES = ("outage", "rejection", "gone"), ("move", "resign", "remove")
+CHANNEL_FAULTS, STAFF_CHANGES = ("outage", "rejection", "gone"), ("move", "resign", "remove", "swap")
 # Each text is unique, and its prefix says what it is. The default is "note".
 TEXT_PREFIXES = {"complaint": "comment", "review": "review", "write": "message", "reject": "no", "refer": "task", "commit": "task",
                  "escalate": "request", "threat": "comment"}
@@ -67,6 +68,8 @@ class Action:
     def company_after(self, company):
         if self.verb == "move":
             return company.changed(self.who, manager=self.to)
+        if self.verb == "swap":
+            return replace(company, plans=tuple(plan.swapped(self.who, self.to) for plan in company.plans))
         if self.verb == "resign":
             return company.changed(self.who, leaves=company.people[self.who].next_midnight(self.at))
         return company.without(self.who) if self.verb == "remove" else company

@@ -5,18 +5,19 @@ The trace only says which actions were accepted, and which commitment an action 
 from collections import Counter
 from copy import copy
 from dataclasses import dataclass, field, replace
-from datetime import datetime
+from datetime import datetime, timedelta
 
-from .company import DAY, HOUR, START
+from .company import DAY, HOUR, START, people_of
 from .hours import after_working_days, after_working_time
 
 # The policy that `init` writes. LEAST_NOTICE is working time.
-WINDOW, WORKING_WINDOW, LEAST_NOTICE, PAUSE_WORKING_DAYS = DAY, 8 * HOUR, 4 * HOUR, 1
+WORKING_WINDOW, LEAST_NOTICE, PAUSE_WORKING_DAYS = 8 * HOUR, 4 * HOUR, 1
 RESOLUTION_WORKING_DAYS, RESOLUTION_AT_MOST = 5, 30 * DAY
 EARLY_CALL = HOUR  # a contact this long before an appointment or a planned call counts as that call
 RESTORED_BY_UNDO = ("owner", "state", "call_by", "appointment", "appointment_with", "last_appointment", "appointments", "attempts",
                     "longest_wait", "is_appointment_cancelled", "resolution", "work", "unmet_call", "is_written_to", "given_away_by",
-                    "plan", "is_appointment_replaced", "requests", "last_owners")
+                    "plan", "is_appointment_replaced", "requests", "last_owners", "shift",
+                    "is_answered_by_appointment")
 
 
 @dataclass
@@ -46,8 +47,9 @@ class Case:
     number: int
     customer: int
     territory: str
-    has_working_window: bool
+    window: timedelta | None  # None: WORKING_WINDOW
     owner: str = ""
+    shift: tuple = ()  # the owner's hours of duty for this case
     state: str = "closed"
     call_by: datetime = START  # the response deadline
     appointment: datetime | None = None  # until it is cancelled or has a result
@@ -58,6 +60,7 @@ class Case:
     attempts: int = 0  # since the case was last opened; a message to the customer is one
     is_appointment_cancelled: bool = False  # the last one
     is_appointment_replaced: bool = False  # its time has passed, and a call has been planned since
+    is_answered_by_appointment: bool = False  # the customer's message has had no other answer
     resolution: Resolution | None = None
     missed_resolutions: set = field(default_factory=set)  # the deadlines that have passed
     work: dict = field(default_factory=dict)  # what has a deadline, by kind; a task by the sequence of its event
@@ -113,8 +116,13 @@ class Case:
                 self.task_parties.add(owner)
         self.change_owner(owner)
 
+    def shift_of(self, who):
+        """The members of a group share its shift."""
+        return self.shift if who == self.owner or who in people_of(self.owner) else ()
+
     def change_owner(self, owner):
         if owner != self.owner:
+            self.shift = self.shift_of(owner)
             self.owner, self.last_owners = owner, (owner, self.owner)
 
     def pass_time(self, now):
@@ -124,7 +132,7 @@ class Case:
     # ---- actions
 
     def apply(self, action, event, calendar):
-        """calendar: the row of the owner, whose working time counts."""
+        """calendar: that of the owner, whose working time counts."""
         self.pass_time(action.at)
         if action.verb == "undo":
             self.undo(event["owner"] or self.owner)
@@ -156,6 +164,7 @@ class Case:
             case "contact":
                 self.reach(action.at, calendar)
             case "close":
+                self.await_answer_again(action.at, calendar)
                 self.state, self.is_written_to, self.appointment, self.resolution = "closed", False, None, None
                 self.plan, self.requests = None, {}
                 self.finish("call")
@@ -167,15 +176,17 @@ class Case:
                 if action.verb == "reply" and self.state == "open":
                     self.attempts, self.is_written_to = self.attempts + 1, True
                     self.end_past_calls(action.at)
+                self.is_answered_by_appointment = False
                 self.finish("answer")
             case "appointment":
                 self.appointment = self.last_appointment = action.until
                 self.appointment_with, self.is_appointment_cancelled = action.who, False
                 self.plan, self.is_appointment_replaced = None, False
-                self.finish("answer")
+                self.is_answered_by_appointment |= self.work.pop("answer", None) is not None
                 if self.state == "open":
                     self.wait_for_appointment(calendar)
             case "cancel":
+                self.await_answer_again(action.at, calendar)
                 self.appointment, self.is_appointment_cancelled = None, True
                 if self.state == "open":
                     self.postpone_call(min(self.longest_wait, after_working_days(calendar, action.at, PAUSE_WORKING_DAYS)))
@@ -191,8 +202,14 @@ class Case:
                 self.has_declined_task = True
                 self.finish(event["refers_to"])
 
+    def await_answer_again(self, now, calendar):
+        """An appointment is called off, so a message that only it has answered gets a new deadline."""
+        if self.is_answered_by_appointment and self.appointment and now < self.appointment:
+            self.work.setdefault("answer", Work("answer", self.window_end(now, calendar)))
+        self.is_answered_by_appointment = False
+
     def window_end(self, start, calendar):
-        return after_working_time(calendar, start, WORKING_WINDOW) if self.has_working_window else start + WINDOW
+        return start + self.window if self.window else after_working_time(calendar, start, WORKING_WINDOW)
 
     def finish(self, *keys):
         for key in keys:
@@ -235,7 +252,7 @@ class Case:
             self.plan = None
             deadline = after_working_days(calendar, now, RESOLUTION_WORKING_DAYS)
             self.resolution = self.resolution or Resolution(now, deadline, deadline)
-        self.is_written_to = False
+        self.is_written_to = self.is_answered_by_appointment = False
         self.end_past_calls(now + EARLY_CALL)
         self.finish("call", "answer")
 

@@ -11,9 +11,13 @@ MINUTE, HOUR, DAY = timedelta(minutes=1), timedelta(hours=1), timedelta(days=1)
 NEVER = START + 1000 * DAY
 REPS, MANAGERS, DIRECTOR, CATCH_ALL = ("ana", "ben", "eva", "rui"), ("joe", "lea"), "ines", "cat"
 GROUP, ROOM = "desk", "team"
-MEMBERS = {GROUP: ("eva", "rui")}  # by group
+NIGHT_GROUP, NIGHT_WORKER, NIGHT_ZONE = "nights", "kim", "America/New_York"  # they exist only as a night desk
+MEMBERS = {GROUP: ("eva", "rui"), NIGHT_GROUP: ("ana", "rui")}  # by group
+UNIT = "West"
+OPENS, CLOSES = 9 * HOUR, 17 * HOUR
 SPECIALIST = "ben"  # gets the severe cases
-WEEKDAYS = {"Mo-Fr": range(5), "Mo-We": range(3), "Mo-Tu": range(2), "We-Fr": range(2, 5), "": range(5)}
+WEEKDAYS = {"Mo-Fr": range(5), "Mo-We": range(3), "Mo-Tu": range(2), "We-Fr": range(2, 5), "Mo-Su": range(7),
+            "": range(5)}
 ZONES = {name: ZoneInfo(name) for name in ("UTC", "America/New_York")}
 
 
@@ -26,11 +30,18 @@ class Person:
     manager: str = ""
     director: str = ""
     delegate: str = ""
-    days: str = "Mo-Fr"  # from 09:00 to 17:00; empty: no working hours
+    days: str = "Mo-Fr"  # empty: no working hours
     channels: str = "mail"
     leaves: datetime = NEVER  # a midnight in their zone
     zone: str = "UTC"
     holiday: date | None = None
+    unit: str = ""
+    opens: timedelta = OPENS
+    closes: timedelta = CLOSES  # beyond 24 hours: on the next day
+    duty: tuple = ()  # only in the calendar for one case: the start and end of each part of the shift
+
+    def hours(self):
+        return self.days and f"{self.days} {self.opens // HOUR:02}:00-{self.closes // HOUR % 24:02}:00"
 
     def local(self, at):
         return at.astimezone(ZONES[self.zone])
@@ -62,6 +73,13 @@ class Person:
         return day.weekday() < 5 and day.weekday() not in WEEKDAYS[self.days] and day != self.holiday
 
 
+def night_row():
+    return Person(MANAGERS[1], days="Mo-Su", zone=NIGHT_ZONE, opens=20 * HOUR, closes=32 * HOUR)
+
+
+GROUP_ROWS = {GROUP: Person(MANAGERS[0]), NIGHT_GROUP: night_row()}
+
+
 def plain_people():
     reps = {rep: Person(MANAGERS[i % 2]) for i, rep in enumerate((*REPS, CATCH_ALL))}
     return reps | dict.fromkeys(MANAGERS, Person(DIRECTOR)) | {DIRECTOR: Person()}
@@ -70,10 +88,13 @@ def plain_people():
 @dataclass(frozen=True)
 class Company:
     people: dict = field(default_factory=plain_people)
-    assign: str = ""  # the group's column
+    assign: str = ""  # the groups' column
     covers_days_off: bool = False
-    has_working_window: bool = False  # 8 working hours instead of 24 hours
+    has_working_window: bool = False  # 8 working hours instead of `window`
     has_reassigning_step: bool = False  # gives an open case to the owner's manager
+    window: timedelta = DAY
+    budget: int = 0  # new cases for each person and week; 0: no limit
+    plans: tuple = ()  # of duty
 
     def changed(self, who, **columns):
         return replace(self, people=self.people | {who: replace(self.people[who], **columns)}) if who in self.people else self
@@ -81,31 +102,48 @@ class Company:
     def without(self, who):
         return replace(self, people={other: person for other, person in self.people.items() if other != who})
 
+    def window_text(self):
+        return "8 working hours" if self.has_working_window else f"{self.window // HOUR} hours"
+
     def people_csv(self):
-        rows = ["id,name,email,channels,hours,manager,director,delegate,until,time_zone,holidays"]
+        rows = ["id,name,email,channels,hours,manager,director,delegate,until,time_zone,holidays,unit"]
         for who, p in self.people.items():
-            hours, until = p.days and f"{p.days} 09:00-17:00", f"{p.day(p.leaves) - DAY}" * (p.leaves < NEVER)
+            hours, until = p.hours(), f"{p.day(p.leaves) - DAY}" * (p.leaves < NEVER)
             holidays = f"{p.holiday}.ics" if p.holiday else ""
             rows.append(",".join((who, who.title(), f"{who}@example.com", p.channels, hours, p.manager, p.director, p.delegate, until,
-                                  p.zone, holidays)))
+                                  p.zone, holidays, p.unit)))
         return "\n".join(rows) + "\n"
+
+    def groups_csv(self):
+        rows = ["group,member,hours,time_zone,manager,assign"]
+        for group in (GROUP, *{plan.who for plan in self.plans} & {NIGHT_GROUP}):
+            row = GROUP_ROWS[group]
+            rows.append(",".join((group, ";".join(MEMBERS[group]), row.hours(), row.zone, row.manager, self.assign)))
+        return "\n".join(rows) + "\n"
+
+    def more_options(self):
+        """The lines that are added to the main file."""
+        lines = ["cover_days_off = false;"] * (not self.covers_days_off)
+        lines += [f'quiet = {{ budget = "{self.budget} a week"; }};'] * (self.budget > 0)
+        for plan in self.plans:
+            lines.append(f'units = ( {{ name = "{plan.unit}"; {plan.option()} }} );' if plan.unit else plan.option())
+        return lines
 
     def write(self, folder):
         """Writes the files that differ from those of base_write(), which are beside the folder."""
         main = (folder.parent / "example/closedloopd.conf").read_text(encoding="utf-8")
         if not all(person.days for person in self.people.values()):
             main = main.replace("\nhours =", "\n# hours =")
-        if self.has_working_window:
-            main = main.replace('window = "24 hours"', 'window = "8 working hours"')
+        main = main.replace('window = "24 hours"', f'window = "{self.window_text()}"')
         if self.has_reassigning_step:
             step = '{ after = "6 working hours"; tell = [ "manager" ]; message = "help-needed"; reassign = true; },'
             main = main.replace('{ after = "window";', step + '\n    { after = "window";')
         files_write(folder, {
-            "closedloopd.conf": main + "cover_days_off = false;\n" * (not self.covers_days_off),
+            "closedloopd.conf": main + "".join(f"{line}\n" for line in self.more_options()),
             "people.csv": self.people_csv(),
-            "groups.csv": f"group,member,hours,manager,assign\n{GROUP},{';'.join(MEMBERS[GROUP])},Mo-Fr 09:00-17:00,"
-                          f"{MANAGERS[0]},{self.assign}\n",
+            "groups.csv": self.groups_csv(),
         })
+        files_write(folder, {plan.file: plan.csv() for plan in self.plans if plan.rows})
         files_write(folder, {f"{p.holiday}.ics": holiday_calendar(p.holiday) for p in self.people.values() if p.holiday})
 
 

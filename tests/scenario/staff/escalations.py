@@ -55,7 +55,7 @@ def check_managers_have_heard(model, zone):
 def is_in_this_summary(model, case, work, who):
     """Work other than a call is reported in a summary. That waits for the least_notice of whoever acts, and then for the
     morning of the assignee's manager, even if somebody else gets it. Either may be a part-timer."""
-    rows = model.roles.last_rows
-    manager = rows[model.roles.manager(who)]
-    notice_ends = max(after_working_time(rows[other], work.due, LEAST_NOTICE) for other in {who, *actors(model, case, work)})
+    manager = model.roles.last_rows[model.roles.manager(who)]
+    calendars = [model.calendar(case, other) for other in {who, *actors(model, case, work)}]
+    notice_ends = max(after_working_time(calendar, work.due, LEAST_NOTICE) for calendar in calendars)
     return next_at_work(manager, manager.next_midnight(notice_ends)) <= model.now

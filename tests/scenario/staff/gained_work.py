@@ -7,7 +7,7 @@ from dataclasses import replace
 from .company import HOUR, MINUTE, people_of
 from .hours import after_working_time, next_at_work
 from .messages import passages
-from .open_work import TABLE, TIMED_CALLS, actors, assignees
+from .open_work import TABLE, TIMED_CALLS, actors, assignees, returns_at
 
 # The words by which a message tells of an item. A task is known by its unique text.
 MENTIONS = {"call": r"(?i)call|deadline|appointment", "plan": r"(?i)planned|call", "appointment": r"(?i)appointment|did you meet",
@@ -42,7 +42,8 @@ class GainedWorkCheck:
         for number, case in self.model.cases.items():
             for key, work in case.items().items():
                 if who := self.uninformed_actor(case, key, work):
-                    waiting[number, key, who] = self.told_by.get((number, key, who)) or self.limit(case, work, who)
+                    told_by = self.told_by.get((number, key, who))
+                    waiting[number, key, who] = told_by or self.earliest_limit(case, work, who)
         self.told_by = waiting
 
     def time_passes(self, until):
@@ -56,12 +57,16 @@ class GainedWorkCheck:
         self.model.fault(f"gained work: the {role} is not told of the {work.kind}", f"{who} has not heard of it in #{case.number}", at)
         self.informed[case.number, key].add(who)
 
+    def earliest_limit(self, case, work, party):
+        """A group is told through its members, each in their own hours."""
+        return min(self.limit(case, work, who) for who in people_of(party))
+
     def limit(self, case, work, who):
         """A message that waits for the working hours of an absent assignee is passed on only when those begin."""
         roles, assignee = self.roles, min(assignees(self.model, case, work))
         passed_on_at = next_at_work(roles.last_rows[assignee], self.model.now)
         start = passed_on_at if passed_on_at < roles.back_at(assignee) else self.model.now
-        reader = roles.last_rows[who]
+        reader = self.model.calendar(case, who)
         if work.kind != "help" and work.due < self.model.now:  # the next daily summary may tell of it
             start, reader = reader.next_midnight(start), replace(reader, days=reader.days or "Mo-Fr")
         at_work = after_working_time(reader, start, HOUR)
@@ -82,8 +87,8 @@ class GainedWorkCheck:
         is_in_alert = case.state == "open" and who == case.owner  # the alert of a hand-over lists what moves with the case
         if model.is_silenced(case) and (TABLE[work.kind].can_be_silenced or is_in_alert):
             return None
-        is_too_late = work.kind in TIMED_CALLS and work.due < next_at_work(roles.last_rows[who], model.now)
+        is_too_late = work.kind in TIMED_CALLS and work.due < next_at_work(model.calendar(case, who), model.now)
         if is_too_late and who != assignee:  # the question whether it took place may wait for the assignee
             return None
-        can_wait = work.kind != "help" and who != assignee and roles.at_work_again(assignee) <= work.due
+        can_wait = work.kind != "help" and who != assignee and returns_at(roles, case, assignee) <= work.due
         return None if can_wait else who

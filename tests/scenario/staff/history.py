@@ -18,6 +18,7 @@ from .company import (
     ROOM,
     SPECIALIST,
     START,
+    UNIT,
     ZONES,
     Company,
     Person,
@@ -43,9 +44,10 @@ class History:
         company.write(path.parent / "config" / config)
         plain_rows = Company().people_csv().splitlines()
         lines = [f"# people.csv: {row}" for row in company.people_csv().splitlines() if row not in plain_rows]
-        lines += ["# window = 8 working hours"] * company.has_working_window
+        lines += [f"# {line}" for line in (f"window = {company.window_text()}", *company.more_options())]
+        lines += [f"# {plan.file}: {row.csv().strip()}" for plan in company.plans for row in plan.rows]
         lines += ["# after 6 working hours, a step reassigns to the manager"] * company.has_reassigning_step
-        lines += [f"# cover_days_off = {company.covers_days_off}; {GROUP} assigns by {company.assign or 'claim'}",
+        lines += [f"# groups assign by {company.assign or 'claim'}",
                   f"config {config}", f"at {self.start:%a %F %R} UTC", "anything may happen"]
         repairs = (Action(a.until, "repair", to=a.to) for a in self.actions if a.verb in CHANNEL_FAULTS)
         undos = (Action(a.undone_at, "undo", a.customer, a.who) for a in self.actions)
@@ -80,15 +82,17 @@ class History:
             attempt(actions=tuple(a for a in best.actions if a != action))
         for action in best.actions:
             attempt(actions=tuple(replace(a, undone_at=NEVER) if a == action else a for a in best.actions))
+        for unit in ("", UNIT):
+            attempt(company=replace(best.company, plans=tuple(p for p in best.company.plans if p.unit != unit)))
+        for row in [row for plan in best.company.plans for row in plan.rows]:
+            attempt(company=replace(best.company, plans=tuple(plan.without(row) for plan in best.company.plans)))
         attempt(company=Company())
         for who, plain in plain_people().items():
             attempt(company=best.company.changed(who, **vars(plain)))
             for column in fields(Person):
                 attempt(company=best.company.changed(who, **{column.name: getattr(plain, column.name)}))
-        attempt(company=replace(best.company, assign=""))
-        attempt(company=replace(best.company, covers_days_off=False))
-        attempt(company=replace(best.company, has_working_window=False))
-        attempt(company=replace(best.company, has_reassigning_step=False))
+        for option in ("assign", "covers_days_off", "has_working_window", "has_reassigning_step", "window", "budget"):
+            attempt(company=replace(best.company, **{option: getattr(Company(), option)}))
         return best if best.company == self.company else best.shrunk(still_fails)
 
 

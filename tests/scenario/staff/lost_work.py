@@ -4,9 +4,11 @@ import re
 from dataclasses import dataclass
 from datetime import datetime
 
-from .company import HOUR, ROOM
+from .company import HOUR, MEMBERS, ROOM
 from .hours import next_at_work
 from .messages import case_number, passages, summary_lines
+
+LINES_SHOWN = 10  # in a list
 
 
 @dataclass
@@ -30,6 +32,13 @@ class LostWorkCheck:
         if action.who == case.owner:
             self.known.add((action.who, case.number))
 
+    def passed_over(self, case, usual):
+        """Somebody on duty has got the case in place of this person, who is told although they never had it."""
+        action = self.actions.get(case.number)
+        knows = usual == self.owners.get(case.number) or (action and action.who == usual)  # or is told as its owner
+        if usual and usual not in MEMBERS and not knows:
+            self.untold[usual, case.number] = Loss("duty")
+
     def message(self, message):
         reader = message["to"]
         for case in (self.model.cases[number] for number, _ in passages(message)):
@@ -43,6 +52,9 @@ class LostWorkCheck:
         elif message["kind"] == "list":
             other_lines = {number for _, number in summary_lines(message["body"])} if "daily summary" in message["body"] else set()
             self.told |= {(reader, number) for number in {*map(int, re.findall(r"#(\d+)", message["body"]))} - other_lines}
+            updates = re.search(r"(\d+) case updates", message["title"])
+            if updates and int(updates[1]) > LINES_SHOWN:
+                self.told |= {key for key in self.untold if key[0] == reader}  # the rest is on the list's page
 
     def settle(self):
         """Runs when the daemon has done all that it does at this time."""

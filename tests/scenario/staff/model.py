@@ -1,8 +1,10 @@
 """The company and its cases at one moment of a history, and who has which part in a case. All checks share it."""
 
-from dataclasses import dataclass
+from collections import Counter
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 
+from .budget import Budget
 from .company import CATCH_ALL, DAY
 from .open_work import awaits_return
 from .roles import Roles
@@ -20,7 +22,9 @@ class Fault:
 class Model:
     def __init__(self, history):
         self.roles, self.cases, self.faults = Roles(history.company), {}, []
+        self.budget, self.first_plans = Budget(self.roles), history.company.plans
         self.cases_of_text = {}
+        self.counts = Counter()  # how often each situation of coverage.py has occurred
         self.successors = None  # a function: to whom the routes may give a case whose owner has left
         self.reviews = {action.text: action for action in history.actions if action.verb == "review"}
         self.silences = [action for action in history.actions if action.verb == "silence"]
@@ -34,6 +38,11 @@ class Model:
         if isinstance(detail, dict):
             detail = "{to} gets {kind} on {channel}: {title}\n{body}".format(**detail)
         self.faults.append(Fault(rule, (at or self.now).astimezone(UTC), detail))
+
+    def calendar(self, case, who):
+        """The row of this person or group, with the shift that they have for this case."""
+        row, shift = self.roles.last_rows[who], case.shift_of(who)
+        return replace(row, duty=shift) if shift else row
 
     def is_silenced(self, case):
         return any(silence.to == case.territory and silence.at <= self.now < silence.until for silence in self.silences)
@@ -58,7 +67,7 @@ class Model:
     def is_needed_before_return(self, case, work, who):
         """An absence has ended, but this item, or any if there is none, is due before the person is at work again."""
         items = [work] if work else case.items().values()
-        return any(awaits_return(self.roles, who, item) for item in items)
+        return any(awaits_return(self.roles, case, who, item) for item in items)
 
     def managers(self, case, work=None, since=0 * DAY):
         """A customer's message becomes the substitute's own work, but the owner's manager may hear of it too."""

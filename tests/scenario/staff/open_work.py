@@ -40,31 +40,36 @@ def assignees(model, case, work):
     return model.successors(case) if model.roles.has_left(case.owner) else {case.owner}
 
 
-def awaits_return(roles, assignee, work):
+def returns_at(roles, case, assignee):
+    """For the owner, the case's shift can bring the return from an absence forward."""
+    return roles.at_work_again(assignee, case.shift if assignee == case.owner else ())
+
+
+def awaits_return(roles, case, assignee, work):
     """An absence has ended, but the person has not been at work since. A timed call, a request for help and
     whatever can wait are theirs again."""
     if work.kind in (*TIMED_CALLS, "help") or not roles.absences[assignee]:
         return False
-    return max(roles.now, work.due) < roles.at_work_again(assignee)
+    return max(roles.now, work.due) < returns_at(roles, case, assignee)
 
 
-def is_covered(roles, assignee, work):
+def is_covered(roles, case, assignee, work):
     """Whether a substitute takes the item of this absent person."""
     rule = TABLE[work.kind].if_away
     if rule in ("all", "nothing"):
         return rule == "all"
-    if not roles.is_away(assignee) and not awaits_return(roles, assignee, work):  # a group, whose members are all absent
-        return False
+    if not roles.is_away(assignee) and not awaits_return(roles, case, assignee, work):
+        return False  # a group, whose members are all absent
     if rule == "within":
         return roles.away_since(assignee) <= work.due < roles.back_at(assignee)
-    return work.due < roles.at_work_again(assignee)
+    return work.due < returns_at(roles, case, assignee)
 
 
 def actor(roles, case, work, assignee):
     """If all substitutes are away too, the item stays. An owner never answers her own request for help."""
     excluded = case.owner if work.kind == "help" else None
-    if roles.is_absent(assignee) or awaits_return(roles, assignee, work):
-        substitute = roles.substitute(assignee, but=excluded) if is_covered(roles, assignee, work) else None
+    if roles.is_absent(assignee) or awaits_return(roles, case, assignee, work):
+        substitute = roles.substitute(assignee, but=excluded) if is_covered(roles, case, assignee, work) else None
         return substitute or assignee
     today = roles.last_rows[assignee].local(roles.now).date()
     delegate = roles.delegate_on(assignee, today) if TABLE[work.kind].is_covered_on_day_off else None

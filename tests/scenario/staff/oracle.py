@@ -6,11 +6,12 @@ from datetime import datetime
 
 from .actions import EVENTS, OWNER
 from .cases import Case
-from .company import DAY, MINUTE, NEVER, Person
+from .company import DAY, MINUTE, NEVER, OPENS, Person
+from .coverage import count_duty
 from .deadlines import DeadlineCheck
+from .duty_messages import DutyMessageCheck
 from .escalations import check_managers_have_heard, note_escalation
 from .gained_work import GainedWorkCheck
-from .hours import OPENS
 from .lost_work import LostWorkCheck
 from .model import Model
 from .named_deadlines import check_named_deadlines
@@ -43,7 +44,7 @@ class Oracle:
         self.checkpoints, self.line = checkpoints(history), 0
         self.model = Model(history)
         self.owners, self.deadlines, self.lost_work = OwnerCheck(self.model), DeadlineCheck(self.model), LostWorkCheck(self.model)
-        self.gained_work = GainedWorkCheck(self.model)
+        self.gained_work, self.duty_messages = GainedWorkCheck(self.model), DutyMessageCheck(self.model)
         self.model.successors = lambda case: {tenure.owner for tenure in self.owners.after_departure(case)}
         self.accepted = {}  # by case number: the action whose state has not been compared yet
 
@@ -89,7 +90,11 @@ class Oracle:
             self.model.roles.move_clock(to)
 
     def settle(self):
-        self.owners.settle()
+        for case, tenure in self.owners.settle():
+            count_duty(self.model, case, tenure)
+            self.lost_work.passed_over(case, tenure.usual)
+            self.duty_messages.taken(case, tenure.usual)
+        self.duty_messages.settle()
         self.lost_work.settle()
         self.gained_work.settle()
 
@@ -99,8 +104,11 @@ class Oracle:
         """An action's line may also have events that follow from it, or that were due."""
         model, number, action = self.model, record["case"], self.actions.get(record["line"])
         if number not in model.cases:
-            model.cases[number] = Case(number, action.customer, action.to, model.roles.company.has_working_window)
+            company = model.roles.company
+            window = None if company.has_working_window else company.window
+            model.cases[number] = Case(number, action.customer, action.to, window)
         case = model.cases[number]
+        self.duty_messages.event(case)
         if action and action.customer == case.customer and record["event"] == EVENTS.get(action.verb, action.verb):
             del self.actions[record["line"]]
             self.action(case, replace(action, who=case.owner) if action.who == OWNER else action, record)
@@ -113,7 +121,7 @@ class Oracle:
         elif record["owner"]:
             case.hand_over(record["owner"], self.owners.is_return(case, record["owner"]))
             if case.state == "contacted":
-                case.move_resolution_deadline(model.now, model.roles.last_rows[case.owner])
+                case.move_resolution_deadline(model.now, model.calendar(case, case.owner))
         if action and action.verb == "write" and "answer" in case.work:
             case.work["answer"].substitutes |= model.workers(case)
 
@@ -124,9 +132,9 @@ class Oracle:
         if action.verb == "escalate":
             action = replace(action, to=self.helper(case, action.who))
         elif action.verb == "refer":
-            action = replace(action, to=self.owners.referred(action))
+            action = replace(action, to=self.owners.referred(case, action))
         answered = [key for key, request in case.requests.items() if self.answers(case, request, action)]
-        case.apply(action, record, roles.last_rows[owner])
+        case.apply(action, record, self.model.calendar(case, owner))
         case.requests = {key: request for key, request in case.requests.items() if key not in answered}
         self.gained_work.action(case, action, owner)
         self.owners.action(case, action)
@@ -145,7 +153,9 @@ class Oracle:
             return False
         helpers = actors(self.model, case, request) | assignees(self.model, case, request)
         if action.verb not in ("assign", "bulk"):
-            helpers |= self.model.roles.superiors(request.asker) | request.sent_to
+            roles = self.model.roles
+            is_known = request.asker in roles.company.people  # a scenario does not remember removed rows
+            helpers |= request.sent_to | (roles.superiors(request.asker) if is_known else set())
         return action.who in helpers
 
     def message(self, message):
@@ -158,3 +168,4 @@ class Oracle:
         check_progress(self.model, message)
         note_escalation(self.model, message)
         self.lost_work.message(message)
+        self.duty_messages.message(message)

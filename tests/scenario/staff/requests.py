@@ -57,7 +57,7 @@ def earliest_escalation(case, work, message):
 def is_forwarded(model, case, work, reader):
     """A message that cannot be delivered goes to a substitute, but the work stays where it is."""
     roles, who = model.roles, model.assignee(case, work)
-    acting_for = partial(roles.acting_for, who, is_covered=awaits_return(roles, who, work))
+    acting_for = partial(roles.acting_for, who, is_covered=awaits_return(roles, case, who, work))
     is_unreachable = any(roles.is_rejected(other, FORWARDING) for other in acting_for() - {None, *MEMBERS, reader})
     return is_unreachable and reader in acting_for(since=FORWARDING) | acting_for(case.owner, FORWARDING)
 

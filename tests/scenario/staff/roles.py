@@ -5,7 +5,7 @@ from dataclasses import replace
 from functools import cache
 
 from .actions import CHANNEL_FAULTS
-from .company import CATCH_ALL, DAY, GROUP, HOUR, MANAGERS, MEMBERS, ROOM, START, Person
+from .company import CATCH_ALL, DAY, GROUP_ROWS, HOUR, MEMBERS, ROOM, START, Person
 from .hours import next_at_work
 
 # A rejected escalation waits for the substitute's next working day, and may arrive after the repair. That grants no quotation.
@@ -15,7 +15,7 @@ FORWARDING = 7 * DAY
 class Roles:
     def __init__(self, company):
         self.company, self.now = company, START
-        self.last_rows = {GROUP: Person(MANAGERS[0])} | company.people  # of leavers too
+        self.last_rows = GROUP_ROWS | company.people  # of leavers too
         self.absences, self.channel_faults = defaultdict(list), {}  # a person's absences are in order
         self.acting_for = cache(self.find_acting_for)  # cleared whenever anything changes
 
@@ -55,8 +55,10 @@ class Roles:
     def back_at(self, who):
         return self.absences[who][-1].until if self.absences[who] else START
 
-    def at_work_again(self, who):
-        return next_at_work(self.last_rows[who], self.back_at(who))
+    def at_work_again(self, who, shift=()):
+        """shift: that they have for the case in question."""
+        person = self.last_rows[who]
+        return next_at_work(replace(person, duty=shift) if shift else person, self.back_at(who))
 
     def working_channels(self, who, since=HOUR):
         """Retries take a while to notice a repair, so a channel counts once it has worked for this long."""
