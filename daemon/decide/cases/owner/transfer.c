@@ -40,6 +40,7 @@ typedef struct ReasonRules {
         StepsRule steps;
         AlertRule alert;
         bool moves_work;
+        bool announces_reply;   /* The new owner gets no alert that would list a customer's unanswered message. */
         bool asks_for_outcome;  /* The new owner of a contacted case is asked afresh how it has ended. */
         bool is_unannounced;    /* The former owner gets no notice. */
         bool names_later_owner; /* That notice may wait for weeks, so it names whoever has the case by then. */
@@ -58,7 +59,8 @@ static const ReasonRules RULES[TRANSFER_REASON_MAX] = {
         [TRANSFER_REOPENING] = { .covers_absence = true,
                                  .passes_to_duty = true,
                                  .member = MEMBER_IF_NEW_GROUP,
-                                 .covers_day_off = true },
+                                 .covers_day_off = true,
+                                 .announces_reply = true },
         [TRANSFER_RESTART] = { .covers_absence = true, .passes_to_duty = true, .is_unannounced = true },
         [TRANSFER_UNDO] = { .covers_absence = true, .passes_to_duty = true },
         [TRANSFER_UNDO_OF_ASSIGNMENT] = { .covers_absence = true, .passes_to_duty = true, .moves_work = true },
@@ -276,6 +278,9 @@ int transfer_plan(Txn *tx, Subject *s, const CaseTransfer *t, CaseEvent *event)
         const WallTime waits_from = alert_waits_from(tx, s, t);
         if (wall_is_set(waits_from))
                 ladder_delay_alert(&s->scene, event->steps, waits_from);
+
+        if (rules->announces_reply)
+                reply_announce(tx, s, event);
 
         /* The work moves last, because an item that the alert lists needs no message of its own. */
         return rules->moves_work ? work_move_with_case(tx, s, event) : 0;

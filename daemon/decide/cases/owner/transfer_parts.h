@@ -32,6 +32,8 @@ int owner_cover_by_duty(Txn *tx, const Subject *s, bool may_replace, CaseTransfe
 /* work_transfer.c */
 /* Completes an event that changes the owner: the former owner's items move or end, as their kind says. */
 int work_move_with_case(Txn *tx, const Subject *s, CaseEvent *event) MUST_CHECK;
+/* Tells the new owner of a customer's message that awaits a reply, which follows the case in any event. */
+void reply_announce(const Txn *tx, const Subject *s, CaseEvent *event);
 
 /* former_owner.c */
 /* Notifies whoever loses an unclosed case by this event. */

@@ -78,6 +78,16 @@ int work_move_with_case(Txn *tx, const Subject *s, CaseEvent *event)
         return 0;
 }
 
+void reply_announce(const Txn *tx, const Subject *s, CaseEvent *event)
+{
+        const FollowUp *reply = follow_up_last(s->c.follow_ups, FOLLOW_UP_REPLY);
+        const Party next = roster_party(&tx->config->roster, event->owner, tx->now);
+        if (!reply || !party_is_somebody(next) || text_equal(event->owner, s->c.owner))
+                return;
+        if (!text_equal(reply->who, event->owner) && !follow_up_find(event->follow_ups, reply->number))
+                follow_up_move(&s->scene, reply, next, tx->arena, event);
+}
+
 /* ---- without the case -------------------------------------------------------------------------------------------- */
 
 /* Prepares the event that moves items and leaves the owner as it is. Like any EVENT_DUE, it also sends what is due. */
