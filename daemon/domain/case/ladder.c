@@ -76,7 +76,11 @@ WallTime ladder_accountable_at(const LadderScene *scene, WallTime from, bool is_
         if (leaves_at.us > end.us)
                 return end;
         const WallTime back_at = absence_back_at(scene->absences, id, leaves_at);
-        return back_at.us == WALL_NEVER.us ? back_at : ladder_delay_from(scene, needed, back_at);
+        if (back_at.us == WALL_NEVER.us)
+                return back_at;
+        /* A shift of duty can begin before the usual hours do. */
+        const WallTime at_work = ladder_next_at_work(scene, scene->owner, absence_ends(scene->absences, id, leaves_at));
+        return ladder_delay_from(scene, needed, absence_at(scene->absences, id, at_work) ? back_at : at_work);
 }
 
 static bool is_covered_on_days_off(Message message, RecipientKind why)
