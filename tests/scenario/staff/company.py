@@ -50,10 +50,13 @@ class Person:
         return self.local(at).date()
 
     def instant(self, day, time_of_day=0 * HOUR):
-        """When their clock shows this time; one beyond 24 hours is on the next day.
+        """When their clock shows this time; one beyond 24 hours is on the next day. A time that the clock skips is the
+        moment of the change.
 
         The result is in UTC, because Python ignores a clock change in arithmetic on local times."""
-        return (datetime.combine(day, time(), ZONES[self.zone]) + time_of_day).astimezone(UTC)
+        local = datetime.combine(day, time(), ZONES[self.zone]) + time_of_day
+        is_skipped = local.utcoffset() < local.replace(fold=1).utcoffset()
+        return (local.replace(minute=0, second=0) if is_skipped else local).astimezone(UTC)
 
     def clock(self, at, day):
         """The inverse of instant()."""

@@ -2,7 +2,7 @@
 
 from collections import Counter
 
-from .company import HOUR, people_of
+from .company import HOUR, ROOM, people_of
 from .deadlines import shown
 from .hours import after_working_time, next_at_work
 from .messages import case_number, passages
@@ -25,7 +25,10 @@ class DutyMessageCheck:
         self.with_duty.add(case.number)
         self.losses.update((who, case.number) for who in people_of(usual) - {self.owners.get(case.number)})
         if case.number not in self.owners:
-            for who in people_of(case.owner):
+            people = people_of(case.owner)
+            if len(people) > 1 and any(ROOM in self.roles.last_rows[who].channels.split() for who in people):
+                return  # one message in the team channel may serve them all
+            for who in people:
                 self.awaited |= {(who, case.number, kind): at for kind, at in self.timetable(case, who).items()}
 
     def timetable(self, case, who):

@@ -2,11 +2,12 @@
 
 The manual leaves a choice only among the members of a group. There the model goes on with the member that the daemon has chosen."""
 
+from collections import defaultdict
 from dataclasses import dataclass, field, replace
 from itertools import takewhile
 
 from .cases import LEAST_NOTICE
-from .company import CATCH_ALL, GROUP, MEMBERS, SPECIALIST, people_of
+from .company import CATCH_ALL, GROUP, MEMBERS, MINUTE, SPECIALIST, people_of
 from .deadlines import shown, time_of
 from .duty import Chance, Duty
 from .hours import after_working_time, next_at_work, shifts
@@ -35,6 +36,8 @@ class OwnerCheck:
         self.model, self.roles = model, model.roles
         self.expected = {}  # by case number: the possible tenures, before absences and departures
         self.before_action = {}  # likewise, for an undo
+        self.former_owners = defaultdict(set)  # by case number: all who have had it
+        self.undone_at = {}  # by case number
         self.new_cases = set()  # the numbers of those that have opened since the daemon had last settled
         self.lacks_time = {}  # by case number: whether the daemon's figures spare the owner
 
@@ -55,7 +58,8 @@ class OwnerCheck:
         present = {who for who in MEMBERS[GROUP] if not self.roles.is_absent(who)}
         starts = {who: next_at_work(self.roles.last_rows[who], self.model.now) for who in present}
         at_work = {who for who in present if starts[who] == self.model.now}
-        in_time = {who for who in present if starts[who] < case.call_by}
+        has_own_deadline = not case.window and not case.owner  # a new one in working time waits for each member
+        in_time = {who for who in present if has_own_deadline or starts[who] < case.call_by}
         return at_work or in_time or present or {GROUP}
 
     def after_days_off(self, who, deadline, shift=()):
@@ -67,8 +71,8 @@ class OwnerCheck:
         if roles.is_absent(who) or not person.delegate or has_notice:
             return who
         end = max(deadline, next_at_work(person, now))
-        for start, _ in takewhile(lambda shift: shift[0] < end, shifts(roles.last_rows[person.delegate], now)):
-            if roles.delegate_on(who, person.local(start).date()):
+        for start, until in takewhile(lambda shift: shift[0] < end, shifts(roles.last_rows[person.delegate], now)):
+            if any(roles.delegate_on(who, person.day(at)) for at in (start, min(until, end) - MINUTE)):
                 return person.delegate
         return who
 
@@ -125,8 +129,8 @@ class OwnerCheck:
         owners, usual = [chance.who], tenure.usual or tenure.owner
         if chance.who in MEMBERS and self.roles.company.assign:
             owners = [who for who in MEMBERS[chance.who] if not self.roles.is_absent(who)]
-        alerted = {who: {who} | {one for one in people_of(who) if not self.roles.is_absent(one)} for who in owners}
-        return {Tenure(who, "", chance.shift, "" if usual in alerted[who] else usual, chance, cause) for who in owners}
+        return {Tenure(who, "", chance.shift, "" if usual in (who, *people_of(who)) else usual, chance, cause)
+                for who in owners}
 
     def within_budget(self, tenure):
         """Duty has no budget."""
@@ -195,7 +199,7 @@ class OwnerCheck:
         """The case has just applied the action, and still has its former owner."""
         number, expected = case.number, self.expected.get(case.number)
         if action.verb == "undo":
-            self.expected[number] = self.before_action[number]
+            self.expected[number], self.undone_at[number] = self.before_action[number], action.at
             self.model.counts["shifts restored by an undo"] += any(tenure.shift for tenure in self.expected[number])
             return
         self.before_action[number] = expected
@@ -262,6 +266,7 @@ class OwnerCheck:
                 self.model.fault(f"owner: {self.difference(case, allowed)}", f"#{number} belongs to {case.owner}, not {names}")
             chosen = self.with_same_shift(case, chosen)
             taken += self.transferred(case, chosen)
+            self.former_owners[number].add(case.owner)
             settled = {Tenure(case.owner, tenure.covers_for, case.shift) for tenure in chosen}
             self.expected[number] = settled or {Tenure(case.owner, shift=case.shift)}
             for request in case.requests.values():
@@ -294,9 +299,12 @@ class OwnerCheck:
         return [(case, tenure)]
 
     def is_measured(self, case, tenure):
-        """The figures decide whether a person has time when they get a deadline that is neither met nor missed."""
+        """The figures decide whether a person has time when they first get a deadline that is still open.
+
+        An undo only restores what they had decided."""
         is_resumed = tenure.cause == "a reopening" and case.unmet_call is case.previous.unmet_call
-        if tenure.duty.who in MEMBERS or (is_resumed and case.owner == case.previous.owner):
+        has_had_it = (is_resumed or tenure.cause == "an assignment") and case.owner in self.former_owners[case.number]
+        if tenure.duty.who in MEMBERS or has_had_it or self.undone_at.get(case.number) == self.model.now:
             return False
         return self.model.now < case.call_by and not case.appointments
 

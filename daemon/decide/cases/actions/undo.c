@@ -233,7 +233,9 @@ static int restored_owner_choose(Txn *tx, Subject *s, CaseTransfer *transfer, Ca
                 return 0;
         event->shift = transfer->shift = (IntervalList){ 0 };
         transfer->to = owner_or_successor(tx, s, back->owner);
-        return transfer_choose(tx, s, transfer, event);
+        Subject restored = *s; /* The deadline that counts is the one without the action. */
+        restored.c = *back;
+        return transfer_choose(tx, &restored, transfer, event);
 }
 
 /* Returns the time until which a planned call has snoozed the owner's reminders; unset if none has. A second plan does

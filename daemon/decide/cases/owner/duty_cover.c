@@ -86,7 +86,7 @@ static int search_begin(Txn *tx, const Subject *s, const CaseTransfer *t, const 
         DutySearch search = {
                 .scene = theirs.scene,
                 .deadline = deadline_for(&theirs.scene, &s->c, event),
-                .is_inherited = event->kind == EVENT_ASSIGN,
+                .is_inherited = event->kind == EVENT_ASSIGN || event->kind == EVENT_UNDO,
                 .excluded = t->reason == TRANSFER_ABSENCE ? s->c.owner : TEXT_NONE,
         };
         search.of_owner = chance_of_party(&search, t->to, (DutyShift){ 0 });
@@ -177,11 +177,8 @@ static int owner_replace(Txn *tx, const Subject *s, Party on_duty, CaseTransfer 
         if (r < 0)
                 return r;
 
-        /* Nobody takes over from a usual owner who gets the alert too. */
-        const Text usual = event->cover.of;
-        const bool is_present_member =
-                group_has(t->to.group, usual) && !absence_at(session_absences(tx->session), usual, tx->now);
-        if (text_equal(party_id(t->to), usual) || is_present_member)
+        /* Nobody takes over from a usual owner who has the case, alone or with their group. */
+        if (text_equal(party_id(t->to), event->cover.of) || group_has(t->to.group, event->cover.of))
                 event->cover = (Cover){ 0 };
         return 0;
 }
