@@ -52,6 +52,7 @@ static void person_argument_resolve(Request *q, const Parameter *p, const Roster
         const Text ambiguity = roster_ambiguity_text(roster, *value, q->arena);
         if (!ambiguity.data || roster_named(roster, *value)) /* A leaver's ID may look like a name. */
                 return;
+        (void)act_reject(&q->act, p->member, PHRASE("several people have this name; choose one from the list"));
         if (p->is_operand)
                 (void)request_fail(q, ERROR_USAGE, "%s", ambiguity.data);
         else

@@ -280,7 +280,8 @@ def test_any_of_500_reps_can_take_a_case(env: Env) -> None:
     page = company.start(complaint("Maria", "ana")).page("ana").follow("Maria")
     assert len(page.controls("to")[0].options) < 10 and {"Rep 321", "r498", "r499"} <= set(page.suggestions)
     refused = page.submit(result="not-mine", to_name="Rep 498")
-    assert "Or enter someone from another team – this person or group does not exist" in refused.text and 'value="Rep 498"' in refused.body
+    assert "Or enter someone from another team – several people have this name" in refused.text and 'value="Rep 498"' in refused.body
+    assert "Or enter someone from another team – this person or group does not exist" in page.submit(result="not-mine", to_name="Rep 5000").text
     assert "This case is now assigned to Rep 321" in refused.submit(result="not-mine", to_name="rep 321").text
 
 
