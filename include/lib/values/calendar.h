@@ -52,7 +52,7 @@ typedef struct Interval {
 } Interval;
 
 typedef struct IntervalList {
-        const Interval *items; /* in order, not touching */
+        const Interval *items; /* in order, not overlapping */
         size_t count;
 } IntervalList;
 
