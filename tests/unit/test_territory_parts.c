@@ -203,6 +203,9 @@ static void a_range_of_districts_may_run_from_one_digit_to_two(void **state UNUS
                 { "GB LS1-GB LS29|GB *", "GB LS2 7AA|GB LS27 8AA" },
                 { "*|B3-B49", "B2 4AA|B50 4AA|BT1 1AA" },
                 { "B15|B1-B49", "B15 2TT" },
+                { "N1-N12|N1-N22", "N5 1AA|N12 1AA" },
+                { "LS10-LS17|LS1-LS14", "LS12 1AA" },
+                { "SS0-SS17|*", "SS0 7AA|SS17 0AA" },
                 { "*|B1-BA49|B1-B09|1-49|B1-B100", "B5 4AA|BA2 1AA|5|20" },
         };
         examples_check(EXAMPLES, COUNT_OF(EXAMPLES));
@@ -246,7 +249,7 @@ static const char *const AREAS[] = { "B", "LS", "N", "NE" };
 static Covered british_item(unsigned *seed, Arena *arena)
 {
         const int area = rand_r(seed) % 4, low = 1 + rand_r(seed) % 25, form = rand_r(seed) % 3;
-        const int high = form < 2 ? low : low + rand_r(seed) % ((low < 10 ? 10 : 30) - low);
+        const int high = form < 2 ? low : low + rand_r(seed) % (30 - low);
         return (Covered){ area * 100 + low, area * 100 + high,
                           form < 2 ? arena_textf(arena, "%s%d%s", AREAS[area], low, form ? " *" : "")
                                    : arena_textf(arena, "%s%d-%s%d", AREAS[area], low, AREAS[area], high) };

@@ -114,41 +114,50 @@ TerritoryPart territory_part_read(const Territory *row, Text item, Arena *arena)
         return part;
 }
 
-/* Returns the number of digits in a British district such as "B49", or 0 if the text is anything else. *ret_area gets
- * what precedes them. */
-static size_t district_digit_count(Text written, Arena *arena, Text *ret_area)
+/* Returns the number of a British district such as "B49", or -1 if the text is anything else. *ret_area gets what
+ * precedes it. */
+static int district_number(Text written, Arena *arena, Text *ret_area)
 {
         const TerritoryCode code = territory_code_read(written, arena);
         if (code.district == 0 || code.district != code.key.len)
-                return 0;
-        const size_t digits = code.key.len - code.start;
-        *ret_area = (Text){ code.normal.data, code.normal.len - digits };
-        const bool has_leading_zero = digits > 1 && code.key.data[code.start] == '0';
-        return has_leading_zero ? 0 : digits;
+                return -1;
+        const Text digits = text_from_offset(code.key, code.start);
+        *ret_area = (Text){ code.normal.data, code.normal.len - digits.len };
+        const int first = digits.data[0] - '0';
+        if (digits.len == 1)
+                return first;
+        return first == 0 ? -1 : first * DIGITS + (digits.data[1] - '0');
 }
 
-/* Splits "B1-B49" into "b1-b9" and "b10-b49", whose bounds have equal lengths. Returns false for any other item. */
-static bool district_range_split(Text item, Arena *arena, Text ret[static 2])
+/* "B1-B49" as "b1-b9" and "b10-b49", whose bounds have equal lengths. */
+typedef struct DistrictRange {
+        Text halves[2];
+        int district_count;
+} DistrictRange;
+
+/* Returns false for any other item. */
+static bool district_range_read(Text item, Arena *arena, DistrictRange *ret)
 {
         if (!char_is_letter(item.data[0]))
                 return false;
         Text high = name_normalize_and_fold_case(arena, item), low, low_area = TEXT_NONE, high_area = TEXT_NONE;
         if (!text_split(&high, '-', &low) || !high.data)
                 return false;
-        if (district_digit_count(low, arena, &low_area) != 1 || district_digit_count(high, arena, &high_area) != 2)
+        const int first = district_number(low, arena, &low_area), last = district_number(high, arena, &high_area);
+        if (first < 0 || first >= DIGITS || last < DIGITS)
                 return false;
         if (!text_equal(low_area, high_area))
                 return false;
-        ret[0] = arena_join(arena, text_trim(low), TEXT("-"), low_area, TEXT("9"));
-        ret[1] = arena_join(arena, low_area, TEXT("10-"), text_trim(high));
+        ret->halves[0] = arena_join(arena, text_trim(low), TEXT("-"), low_area, TEXT("9"));
+        ret->halves[1] = arena_join(arena, low_area, TEXT("10-"), text_trim(high));
+        ret->district_count = last - first + 1;
         return true;
 }
 
 bool territory_item_is_district_range(Text item)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(SCRATCH_BYTES);
-        Text ranges[2];
-        return district_range_split(item, scratch, ranges);
+        return district_range_read(item, scratch, &(DistrictRange){ 0 });
 }
 
 int territory_part_compare_precedence(const TerritoryPart *a, const TerritoryPart *b)
@@ -184,17 +193,18 @@ static bool is_only_literal(const TerritoryIndex *index, const TerritoryPart *pa
                (part->kind == PART_NAME || (is_code && !name_index_find(index->patterns, part->written).data));
 }
 
-/* The item itself stays in the index too, so that it still matches its own text. */
+/* Each half is as wide as the whole range. The item itself stays in the index too, to match its own text. */
 static void district_ranges_add(TerritoryIndex *index, const Territory *row, Text item, Arena *arena)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(SCRATCH_BYTES);
-        Text ranges[2];
-        if (!district_range_split(item, scratch, ranges))
+        DistrictRange range;
+        if (!district_range_read(item, scratch, &range))
                 return;
-        for (size_t i = 0; i < COUNT_OF(ranges); i++) {
+        for (size_t i = 0; i < COUNT_OF(range.halves); i++) {
                 TerritoryPart *part = &index->parts[index->count++];
-                *part = territory_part_read(row, ranges[i], arena);
+                *part = territory_part_read(row, range.halves[i], arena);
                 part->written = item;
+                part->width = range.district_count * range_fraction_of_all_codes(part->low, part->low);
         }
 }
 

@@ -68,12 +68,17 @@ static bool periods_overlap(const Territory *a, const Territory *b)
         return wall_before(a->from, b->until) && wall_before(b->from, a->until);
 }
 
+static bool part_is_within(const TerritoryPart *inner, const TerritoryPart *outer)
+{
+        return inner->width < outer->width && text_compare(outer->low, inner->low) <= 0 &&
+               text_compare(inner->high, outer->high) <= 0;
+}
+
 /* Returns whether two parts with different owners overlap in a way that is probably unintended. b must begin inside
  * a. A part that lies within a wider one is an intended exception, and so is "N1" beside "N1*". */
 static bool parts_conflict(const TerritoryPart *a, const TerritoryPart *b)
 {
-        const bool is_nested = a->width > b->width ? text_compare(b->high, a->high) <= 0
-                                                   : a->width < b->width && text_equal(a->low, b->low);
+        const bool is_nested = part_is_within(b, a) || part_is_within(a, b);
         const bool has_range = a->kind == PART_RANGE || b->kind == PART_RANGE;
         const bool are_whole_rows = territory_part_is_whole_row(a) && territory_part_is_whole_row(b);
         if (!has_range && (a->kind != b->kind || are_whole_rows))
