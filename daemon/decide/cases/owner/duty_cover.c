@@ -15,7 +15,8 @@ typedef struct DutySearch {
         const DutyPlan *plan; /* the case's; may be NULL */
         WallTime deadline;
         bool is_inherited;
-        Text excluded; /* an absent owner, from whom the case is being handed over */
+        Text absent;  /* the owner from whom the case is being handed over */
+        Text refuser; /* the owner who says that the case is not theirs */
 } DutySearch;
 
 static Chance chance_of_party(const DutySearch *search, Party party, DutyShift shift)
@@ -54,9 +55,9 @@ static Chance chance_of_duty(const DutySearch *search, OnDuty on_duty)
         return best;
 }
 
-static bool is_or_has(Party party, Party other)
+static bool is_or_has(Party party, Text id)
 {
-        return text_equal(party_id(party), party_id(other)) || party_includes(party, party_id(other));
+        return text_equal(party_id(party), id) || party_includes(party, id);
 }
 
 /* ---- the search -------------------------------------------------------------------------------------------------- */
@@ -87,7 +88,8 @@ static int search_begin(Txn *tx, const Subject *s, const CaseTransfer *t, const 
                 .scene = theirs.scene,
                 .deadline = deadline_for(&theirs.scene, &s->c, event),
                 .is_inherited = event->kind == EVENT_ASSIGN || event->kind == EVENT_UNDO,
-                .excluded = t->reason == TRANSFER_ABSENCE ? s->c.owner : TEXT_NONE,
+                .absent = t->reason == TRANSFER_ABSENCE ? s->c.owner : TEXT_NONE,
+                .refuser = t->reason == TRANSFER_NOT_MINE ? s->c.owner : TEXT_NONE,
         };
         search.of_owner = chance_of_party(&search, t->to, (DutyShift){ 0 });
         const int r = plan_find(tx, s, t, event, &search.plan);
@@ -128,7 +130,7 @@ static void own_duty_add(Txn *tx, const DutySearch *search, const DutyPlan *plan
         const OnDutyList list = plan_list(tx, search, plan);
         for (size_t i = 0; i < list.count; i++) {
                 const IntervalList shift = list.items[i].shift;
-                if (!is_or_has(list.items[i].party, owner))
+                if (!is_or_has(list.items[i].party, party_id(owner)))
                         continue;
                 const Chance chance = chance_of_duty(search, (OnDuty){ owner, shift });
                 chance_offer(&own->best, chance);
@@ -156,7 +158,8 @@ static void others_offer(Txn *tx, const DutySearch *search, Chance *best)
         const OnDutyList list = plan_list(tx, search, search->plan);
         for (size_t i = 0; i < list.count; i++) {
                 const Party party = list.items[i].party;
-                if (!is_or_has(party, search->scene.owner) && !text_equal(party_id(party), search->excluded))
+                if (!text_equal(party_id(party), search->absent) && !is_or_has(party, search->refuser) &&
+                    !is_or_has(party, party_id(search->scene.owner)))
                         chance_offer(best, chance_of_duty(search, list.items[i]));
         }
 }

@@ -81,6 +81,7 @@ static const ReasonRules RULES[TRANSFER_REASON_MAX] = {
                             .asks_for_outcome = true },
         [TRANSFER_NOT_MINE] = { .is_by_hand = true,
                                 .covers_absence = true,
+                                .passes_to_duty = true,
                                 .member = MEMBER_ALWAYS,
                                 .covers_day_off = true,
                                 .moves_work = true,
