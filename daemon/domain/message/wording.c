@@ -259,7 +259,7 @@ Text wording_cover(Arena *arena, const Roster *roster, const Person *reader, Cov
                 [COVER_BUDGET] = PHRASE("You're helping out because %who% has had a lot of cases this week."),
                 [COVER_BACK] = PHRASE("This case is back with you. %who% covered it while you were away."),
                 [COVER_UNREACHABLE] = PHRASE("You're receiving this because we can't deliver messages to %who%."),
-                [COVER_DUTY] = PHRASE("You're on duty, and %who% isn't at work in time to call."),
+                [COVER_DUTY] = PHRASE("You're on duty, and %who% has too little working time before the deadline."),
         };
         if (cover.why == COVER_NONE || !reader)
                 return TEXT_NONE;
@@ -268,7 +268,7 @@ Text wording_cover(Arena *arena, const Roster *roster, const Person *reader, Cov
         Text name = grapheme_isolate(arena, grapheme_excerpt(arena, who, 40));
         const char *sentence = words[cover.why];
         if (text_equal(cover.of, reader->id) && cover.why == COVER_DUTY)
-                sentence = PHRASE("You weren't at work in time to call, so a colleague on duty took over.");
+                sentence = PHRASE("You had too little working time before the deadline, so a colleague on duty took over.");
         else if (text_equal(cover.of, reader->id))
                 sentence = PHRASE("We held this until the morning because you've had a lot of cases this week.");
         return phrase_with(arena, language_find(reader->language), sentence, { "who", name });
