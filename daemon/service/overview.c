@@ -4,6 +4,7 @@
 
 #include "base/clock.h"
 #include "config/source_poll.h"
+#include "message/wording.h"
 #include "store/counts.h"
 #include "store/drills.h"
 #include "store/responses.h"
@@ -40,6 +41,37 @@ static Recent recent_find(Session *session, const Recent *last, const StoreCount
         return recent;
 }
 
+static UnattendedDuty unattended_describe(const Config *config, const DutyPlan *plan, DutyGap gap, WallTime now,
+                                          Arena *arena)
+{
+        const Reader reader = { config->zone, language_find(TEXT("en")) };
+        const Text subject = gap.absent ? party_name((Party){ gap.absent }) : plan->rota;
+        const Text time = wording_time(arena, &reader, now, gap.at, DAY_NAMED_AT);
+        return (UnattendedDuty){
+                arena_text(arena, subject),
+                arena_textf(arena, "nobody is on duty " TEXT_F ", because " TEXT_F " %s", TEXT_ARG(time),
+                            TEXT_ARG(subject), gap.absent ? "is away" : "skips its usual shift"),
+        };
+}
+
+static void unattended_find(Session *session, WallTime now, Overview *o)
+{
+        const Config *config = session_config(session);
+        const Staff staff = { &config->roster, session_absences(session), .now = now };
+        o->unattended = arena_array(o->arena, UnattendedDuty, config->duty_plan_count + 1);
+        for (const DutyPlan *plan = config->duty_plans; plan < config->duty_plans + config->duty_plan_count; plan++) {
+                const DutyGap gap = duty_gap_find(plan, &staff);
+                if (!wall_is_set(gap.at))
+                        continue;
+                const UnattendedDuty found = unattended_describe(config, plan, gap, now, o->arena);
+                size_t i = 0;
+                while (i < o->unattended_count && !text_equal(o->unattended[i].subject, found.subject))
+                        i++;
+                if (i == o->unattended_count)
+                        o->unattended[o->unattended_count++] = found;
+        }
+}
+
 static void overview_run(void *userdata, Session *session, WallTime now)
 {
         Service *s = userdata;
@@ -66,6 +98,7 @@ static void overview_run(void *userdata, Session *session, WallTime now)
         if (config_has_polls(session_config(session)))
                 o->poll_count = store_polls(session_store(session), o->arena, &o->polls);
         o->drill = drill_find(session, o->arena);
+        unattended_find(session, now, o);
         if (session_config(session)->reports.is_watched)
                 o->recent = recent_find(session, &s->overview.recent, &o->counts, now, o->arena);
 }

@@ -52,6 +52,11 @@ typedef struct Company {
         int lease_count;
 } Company;
 
+/* A time at which nobody is on duty. */
+typedef struct UnattendedDuty {
+        Text subject, detail;
+} UnattendedDuty;
+
 /* What is known of the store, as of the last look at it. */
 typedef struct Overview {
         Arena *arena; /* NULL: not looked at */
@@ -73,6 +78,8 @@ typedef struct Overview {
         TextList operators; /* see recipient_operators(); for messages that cannot wait for the database */
         PollRow *polls;
         int poll_count;
+        UnattendedDuty *unattended; /* each subject once */
+        size_t unattended_count;
 } Overview;
 
 /* Whom the stories are played for: none waits for another. */

@@ -337,6 +337,16 @@ static void rota_problems_add(const Config *config, Problems *list)
         }
 }
 
+static void duty_problems_add(const Overview *o, Problems *list)
+{
+        for (const UnattendedDuty *duty = o->unattended; duty < o->unattended + o->unattended_count; duty++) {
+                const Text detail = arena_text(list->arena, duty->detail);
+                HealthProblem *p = problems_add(list, NOTICE_DUTY_UNATTENDED, "the configuration", detail, WALL_NONE);
+                p->kind = "entry";
+                p->subject = arena_text(list->arena, duty->subject);
+        }
+}
+
 static void maintenance_problems_add(const Service *s, Problems *list)
 {
         const Text backup = backup_trouble(&s->maintenance);
@@ -429,6 +439,7 @@ Problems service_problems(const Service *s, Arena *arena)
         vacancy_hints_add(s->config, &list);
         holiday_problems_add(s->config, &list);
         rota_problems_add(s->config, &list);
+        duty_problems_add(&s->overview, &list);
         maintenance_problems_add(s, &list);
         audit_watch_add_problems(&s->audit, &list);
         problems_add_stored(&list);

@@ -52,8 +52,7 @@ static bool shift_add_attended(ShiftDraft *shift, const Staff *staff, Text perso
 
 /* ---- a rota ------------------------------------------------------------------------------------------------------ */
 
-/* Returns the entry's person, or NULL if they are not employed from now until its end, or cannot be notified. */
-static const Person *entry_person(const RotaEntry *entry, const Staff *staff)
+const Person *rota_entry_person(const RotaEntry *entry, const Staff *staff)
 {
         if (!wall_before(staff->now, entry->time.until))
                 return NULL;
@@ -66,13 +65,14 @@ static const Person *entry_person(const RotaEntry *entry, const Staff *staff)
 
 static IntervalList rota_shift(const DutyPlan *plan, size_t first, const Staff *staff, ShiftDraft shift)
 {
-        const Person *person = entry_person(&plan->entries[first], staff);
+        const Person *person = rota_entry_person(&plan->entries[first], staff);
         for (size_t i = first; i < plan->entry_count; i++) {
                 const RotaEntry *entry = &plan->entries[i];
                 const WallTime last_end = shift.count > 0 ? shift.items[shift.count - 1].until : shift.until;
                 if (wall_before(wall_add(wall_later(last_end, shift.until), SPAN_DAY), entry->time.from))
                         break;
-                if (entry_person(entry, staff) == person && !shift_add_attended(&shift, staff, person->id, entry->time))
+                if (rota_entry_person(entry, staff) == person &&
+                    !shift_add_attended(&shift, staff, person->id, entry->time))
                         break;
         }
         return (IntervalList){ shift.items, shift.count };
@@ -91,7 +91,7 @@ static OnDutyList rota_find(const DutyPlan *plan, const Staff *staff, ShiftDraft
         OnDutyList list = { 0 };
         size_t capacity = 0;
         for (size_t i = 0; i < plan->entry_count && wall_before(plan->entries[i].time.from, empty.until); i++) {
-                const Person *person = entry_person(&plan->entries[i], staff);
+                const Person *person = rota_entry_person(&plan->entries[i], staff);
                 if (!person || list_has(list, person))
                         continue;
                 empty.items = arena_array(arena, Interval, empty.max);

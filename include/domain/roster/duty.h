@@ -32,6 +32,9 @@ typedef struct OnDutyList {
         size_t count;
 } OnDutyList;
 
+/* Returns the entry's person, or NULL if they are not employed from now until its end, or cannot be notified. */
+const Person *rota_entry_person(const RotaEntry *entry, const Staff *staff);
+
 /* Returns the unit's plan, or else the company's, or NULL. */
 const DutyPlan *duty_plan_find(const DutyPlan *plans, size_t count, Text unit);
 
@@ -41,3 +44,15 @@ OnDutyList duty_find(const DutyPlan *plan, const Staff *staff, WallTime until, s
 
 /* The same for the next seven days, as `people` and the Team page show it. */
 OnDutyList duty_find_of_week(const DutyPlan *plan, const Staff *staff, Arena *arena);
+
+enum {
+        ROTA_WEEKS_COMPARED = 4 /* before and after the coming one, to tell when a rota usually has shifts */
+};
+
+typedef struct DutyGap {
+        WallTime at;          /* unset: there is none */
+        const Person *absent; /* who would be on duty; NULL if the rota skips its usual shift */
+} DutyGap;
+
+/* Returns the first time in the next seven days, and before the rota ends, that lacks its person on duty. */
+DutyGap duty_gap_find(const DutyPlan *plan, const Staff *staff);

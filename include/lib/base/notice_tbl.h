@@ -69,6 +69,10 @@
           "the duty rota needs new shifts", \
           "With nobody on duty, a complaint waits for its owner, even beyond its deadline.", \
           "Add the coming shifts to the file, and reload.") \
+        X(DUTY_UNATTENDED, NOTICE, "166a16043f534a77a0ceb4fd6fb8cbfd", \
+          "a shift of duty has nobody", \
+          "A complaint in that time waits for its owner, even beyond its deadline.", \
+          "Give the shift to somebody who is not away, in the rota or in duty.who, and reload.") \
         X(STORIES_FAIL, WARNING, "308a56e4ff924b9d9c5e2ba955117a2a", \
           "started with failing scenario tests", \
           "The active configuration fails a scenario test in stories.d. Until that test passes again, it does not " \

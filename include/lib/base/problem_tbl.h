@@ -78,6 +78,7 @@
         X(ROW_FAULTY,           "table_row_faulty",         HINT,    NONE,  ABSENT,    OTHER,    SHARED) \
         X(HOLIDAYS_END,         "holiday_calendar_ends",    HINT,    NONE,  ABSENT,    OTHER,    SHARED) \
         X(ROTA_ENDS,            "duty_rota_ends",           HINT,    NONE,  ABSENT,    OTHER,    SHARED) \
+        X(DUTY_UNATTENDED,      "nobody_on_duty",           HINT,    NONE,  ABSENT,    OTHER,    SHARED) \
         X(SHARE_CHANGED,        "flagged_share_changed",    HINT,    NONE,  ABSENT,    OTHER,    INSTANCE) \
         X(FIELD_ABSENT,         "field_absent",             HINT,    NONE,  ABSENT,    OTHER,    INSTANCE) \
         X(TIME_SHIFTED,         "time_shifted",             HINT,    NONE,  RECOVERED, OTHER,    INSTANCE) \

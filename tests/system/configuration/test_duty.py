@@ -49,6 +49,16 @@ def test_the_operators_hear_a_week_before_the_rota_ends(env: Env) -> None:
     assert "duty_rota_ends" not in hints(company)
 
 
+def test_the_operators_hear_of_a_shift_whose_person_is_away(env: Env) -> None:
+    company = with_rota(env, rows(("Dan Roy", 2, 3), ("Eva Berg", 30, 31))).start()
+    company.ctl("away", "dan", "--from", day(1), "--until", day(5))
+    eventually(lambda: "because Dan Roy is away" in str(sent(company)), "the operator is notified")
+    assert "nobody_on_duty" in hints(company)
+
+    reload(company, duty=rows(("Dan Roy", 2, 3), ("Finn Shaw", 2, 3), ("Eva Berg", 30, 31)))
+    eventually(lambda: "nobody_on_duty" not in hints(company), "the hint ends")
+
+
 @pytest.mark.parametrize("rota", [rows(), "Colleague,Week\nDan Roy,3\n"], ids=["empty", "other columns"])
 def test_a_bad_rota_leaves_the_previous_one_also_at_a_start(env: Env, rota: str) -> None:
     company = with_rota(env, rows(("Dan Roy", -1, 30))).start()

@@ -342,13 +342,15 @@ void rota_load(Loader *l, const Setting *file, const Hours *hours, const Unit *u
                 return;
         loader_table_keep(l, file->text, copy_name, arena_text(l->arena, bytes));
 
+        const WallTime first =
+                wall_sub(leave_horizon(l->config, l->now), span_times(SPAN_DAY, 7 * (int64_t)ROTA_WEEKS_COMPARED));
         RotaReader reader = {
                 .l = l,
                 .file = file->text,
                 .content = bytes,
                 .hours = hours,
                 .unit = unit,
-                .period = { leave_horizon(l->config, l->now), wall_add(l->now, span_times(SPAN_DAY, DAYS_AHEAD)) },
+                .period = { first, wall_add(l->now, span_times(SPAN_DAY, DAYS_AHEAD)) },
                 .reported_titles = name_index_new(l->scratch),
         };
         if (text_ends(arena_lower(l->scratch, file->text), TEXT(".ics"))) {
