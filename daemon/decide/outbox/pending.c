@@ -54,7 +54,8 @@ WallTime recipient_available_at(const Txn *tx, const Subject *s, const Delivery 
         /* A message for somebody who stays away is passed on now, and then waits for the substitute's hours. */
         const WallTime at_work = ladder_next_at_work(&s->scene, (Party){ reader }, t);
         const AbsenceList absences = session_absences(tx->session);
-        const bool stays_away = wall_before(at_work, absence_back_at(absences, reader->id, t));
+        const bool stays_away = wall_before(at_work, absence_back_at(absences, reader->id, t)) &&
+                                absence_at(absences, reader->id, at_work); /* A shift may come after the absence. */
         return stays_away && delivery_asks_for_work(row) ? t : at_work;
 }
 
