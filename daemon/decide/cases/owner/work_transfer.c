@@ -70,6 +70,8 @@ int work_move_with_case(Txn *tx, const Subject *s, CaseEvent *event)
 
                 if (is_affected && rule == TRANSFER_RULE_END && !text_equal(f->who, event->owner))
                         follow_up_end(f, tx->arena, event);
+                else if (is_affected && rule == TRANSFER_RULE_MOVE && !follow_up_is_open(c, f))
+                        follow_up_add(event, follow_up_reassigned(*f, party_id(next)), tx->arena); /* no announcement */
                 else if (is_affected && rule == TRANSFER_RULE_MOVE)
                         follow_up_move(&s->scene, f, next, tx->arena, event);
                 else if (f->kind == FOLLOW_UP_CALL) /* case_step() drops a call that the event does not list. */
