@@ -21,8 +21,18 @@ static Text helper_id(const LadderScene *scene, StepList tells)
         return roster_group(scene->roster, id) ? id : first->recipient;
 }
 
-/* Prepares a request for help to the owner's manager. If that manager is the one who asks, the request goes to their
- * own superior. */
+/* Returns whether the request would come back to whoever makes it, as the helper or as their substitute. */
+static bool request_would_return(Txn *tx, const Subject *s, StepList tells, Text asker)
+{
+        if (text_equal(tells.items[0].recipient, asker))
+                return true;
+        const FollowUp request = { .kind = FOLLOW_UP_HELP, .who = helper_id(&s->scene, tells), .due_at = tx->now };
+        const Staff staff = txn_staff(tx);
+        return text_equal(party_id(work_of(&s->c, &request, &staff, tx->arena).acting), asker);
+}
+
+/* Prepares a request for help to the owner's manager. If that manager or their substitute is the one who asks, the
+ * request goes to the manager's superior. */
 int resolve_escalate(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
         if (text_trim(act->note).len == 0)
@@ -31,8 +41,8 @@ int resolve_escalate(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 return act_refuse(tx->batch, act, "this is a shadow case, so nobody is notified");
         LadderScene scene = s->scene;
         event->tells = ladder_tell_above(&scene, MESSAGE_HELP_NEEDED, tx->arena);
-        if (event->tells.count > 0 && text_equal(event->tells.items[0].recipient, act->by)) {
-                scene.owner = roster_party(scene.roster, act->by, tx->now);
+        if (event->tells.count > 0 && request_would_return(tx, s, event->tells, act->by)) {
+                scene.owner = roster_party(scene.roster, event->tells.items[0].recipient, tx->now);
                 event->tells = ladder_tell_above(&scene, MESSAGE_HELP_NEEDED, tx->arena);
         }
         if (event->tells.count == 0)
