@@ -11,5 +11,5 @@
 /* Both are safe to repeat. */
 int substitutes_notify(Txn *tx) MUST_CHECK;
 int substitutes_notify_of_event(Txn *tx, const Case *c, const CaseEvent *event) MUST_CHECK;
-/* Returns the first time after `after` at which a covered day off may begin, or WALL_NEVER. */
+/* Returns the first time after `after` at which a part-timer may leave for a covered day off, or WALL_NEVER. */
 WallTime substitutes_next_day_off(const Roster *roster, WallTime after);

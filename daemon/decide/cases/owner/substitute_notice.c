@@ -1,6 +1,7 @@
 #include "cases/substitute_notice.h"
 
 #include "case/delivery_key.h"
+#include "case/shift.h"
 #include "outbox/outbox.h"
 #include "outbox/recipient.h"
 #include "store/case_scan.h"
@@ -112,9 +113,11 @@ static int missed_work_announce(Txn *tx, const Case *c, const Work *work, const 
         if (r < 0)
                 return r;
 
+        const DutyShift shift = case_shift(c, staff->roster, tx->now);
+        const Hours hours = shift_hours(&shift, work->assignee);
         const Step reader = { .recipient = assignee->id,
                               .message = work_rules(work->kind)->announcement,
-                              .due_at = hours_next_open(&assignee->hours, assignee->zone, tx->now) };
+                              .due_at = hours_next_open(&hours, assignee->zone, tx->now) };
         const int was_missed = history_work_was_missed_by(tx, c, work, assignee->id, reader.due_at);
         if (was_missed <= 0)
                 return was_missed;
@@ -177,11 +180,19 @@ int substitutes_notify(Txn *tx)
         return r;
 }
 
+/* A part-timer stops acting as a substitute when their work ends, and a day off begins at midnight. */
+static WallTime part_timer_next_change(const Person *p, WallTime after)
+{
+        const WallTime midnight = zone_day_begins(p->zone, zone_day(p->zone, after) + 1);
+        WorkSpan work;
+        return hours_spans(&p->hours, p->zone, after, midnight, &work, 1) > 0 ? work.until : midnight;
+}
+
 WallTime substitutes_next_day_off(const Roster *roster, WallTime after)
 {
         WallTime next = WALL_NEVER;
         for (const Person *p = roster->persons; p < roster->persons + roster->person_count; p++)
                 if (p->covered_weekdays != 0 && wall_before(after, p->until))
-                        next = wall_earlier(next, zone_day_begins(p->zone, zone_day(p->zone, after) + 1));
+                        next = wall_earlier(next, part_timer_next_change(p, after));
         return next;
 }
