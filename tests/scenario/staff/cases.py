@@ -32,6 +32,7 @@ class Work:
     answerer: str = ""  # who was last asked to answer the customer
     substitutes: set = field(default_factory=set)  # who acted for the owner when the customer wrote
     informed: set = field(default_factory=set)  # the managers who have heard that it is overdue, in person or through a substitute
+    informed_assignees: set = field(default_factory=set)  # one of them may be the manager of a later assignee
     mornings: Counter = field(default_factory=Counter)  # for each reader, the working days that have begun without that news
 
 

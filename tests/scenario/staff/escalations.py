@@ -25,6 +25,15 @@ def note_escalation(model, message):
             who = model.assignee(case, work)
             if message["to"] in model.managers(case, work) - {who}:
                 work.informed |= {message["to"], model.roles.last_rows[who].manager}
+            elif message["to"] == who and work.kind != "call":
+                work.informed_assignees.add(who)
+
+
+def note_managers_who_had_the_work(model):
+    """A manager who has passed overdue work to their own rep does not get its message a second time."""
+    for case in model.cases.values():
+        for work in case.overdue(model.now):
+            work.informed |= work.informed_assignees & {model.roles.manager(model.assignee(case, work))}
 
 
 def check_managers_have_heard(model, zone):

@@ -68,7 +68,7 @@ class GainedWorkCheck:
         start = passed_on_at if passed_on_at < roles.back_at(assignee) else self.model.now
         reader = self.model.calendar(case, who)
         if work.kind != "help" and work.due < self.model.now:  # the next daily summary may tell of it
-            start, reader = reader.next_midnight(start), replace(reader, days=reader.days or "Mo-Fr")
+            start, reader = reader.next_midnight(start), replace(reader, days=reader.days or "Mo-Fr", duty=())
         at_work = after_working_time(reader, start, HOUR)
         return at_work if work.kind == "help" else max(at_work, work.due - MINUTE)
 

@@ -5,12 +5,12 @@ from dataclasses import replace
 from datetime import datetime
 
 from .actions import EVENTS, OWNER
-from .cases import Case
+from .cases import Case, Work
 from .company import DAY, MINUTE, NEVER, OPENS, Person
 from .coverage import count_duty
 from .deadlines import DeadlineCheck
 from .duty_messages import DutyMessageCheck
-from .escalations import check_managers_have_heard, note_escalation
+from .escalations import check_managers_have_heard, note_escalation, note_managers_who_had_the_work
 from .gained_work import GainedWorkCheck
 from .lost_work import LostWorkCheck
 from .model import Model
@@ -97,6 +97,7 @@ class Oracle:
         self.duty_messages.settle()
         self.lost_work.settle()
         self.gained_work.settle()
+        note_managers_who_had_the_work(self.model)
 
     # ---- the trace
 
@@ -143,9 +144,10 @@ class Oracle:
         self.model.cases_of_text.setdefault(action.text, []).append(case)
 
     def helper(self, case, asker):
-        """The owner's manager is asked for help. If that is who asks, their own manager is."""
+        """The owner's manager is asked for help. If the manager or their substitute asks, the manager's manager is."""
         manager = next_manager(self.model.roles, case.owner)
-        return next_manager(self.model.roles, asker) if manager == asker else manager
+        acting = actors(self.model, case, Work("help", self.model.now, manager, asker=asker))
+        return next_manager(self.model.roles, manager) if asker == manager or acting == {asker} else manager
 
     def answers(self, case, request, action):
         """The helper's action answers a request. So does that of another superior, except for a transfer."""

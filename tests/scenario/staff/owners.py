@@ -156,7 +156,13 @@ class OwnerCheck:
         successors = {self.present(who) for who in self.routed(case)}
         if self.named_by_routes(case) == GROUP:
             return successors
-        return {Tenure(CATCH_ALL) if tenure.owner in case.given_away_by else tenure for tenure in successors}
+        return {Tenure(self.by_next_route(case)) if tenure.owner in case.given_away_by else tenure for tenure in successors}
+
+    def by_next_route(self, case):
+        """After the specialist comes the owner of the territory, if they are there and have not had the case."""
+        who = case.territory
+        is_new = who not in self.former_owners[case.number] and who not in MEMBERS
+        return who if self.named_by_routes(case) != who and is_new and not self.roles.is_absent(who) else CATCH_ALL
 
     def after_absences(self, case, tenure):
         """Returns the tenures that may follow this one now."""

@@ -21,6 +21,8 @@ def check_summary(model, message):
             model.fault("L6: a summary lists a case that is not overdue", message)
         elif section == NOT_CONTACTED and model.is_silenced(case):
             model.fault("summary: a silenced case is listed", message)
+        elif section == "Outcomes to check" and reader == model.roles.last_rows[case.owner].director:
+            continue  # in place of a former owner's missing manager
         elif section in (*OVERDUE_SECTIONS, "Outcomes to check") and not any(
                 reader in model.workers(case, work) | model.managers(case, work, FORWARDING) for work in reasons):
             model.fault(f"S11: a summary lists another team's case under \"{section}\"", message)
