@@ -137,8 +137,8 @@ void follow_up_move(const LadderScene *scene, const FollowUp *f, Party keeper, A
                 moved.next_at = ladder_next_at_work(scene, keeper, wall_add(wall_later(f->due_at, scene->now), CALL_TAKES));
         else if (f->kind == FOLLOW_UP_COMMITMENT && wall_before(scene->now, f->due_at))
                 moved = overdue_schedule(&theirs, moved);
-        else if (overdue_applies(f) && wall_before(scene->now, f->notified_at)) /* The notice had not left yet. */
-                moved.next_at = ladder_delay_from(&theirs, scene->policy->least_notice, ladder_next_at_work(scene, keeper, scene->now));
+        else if (overdue_applies(f))
+                moved = overdue_reassign(&theirs, *f, moved.who);
         StepList tells = ladder_tell_owner(&theirs, follow_up_rules(f)->announcement, arena);
         for (size_t i = 0; i < event->steps.count && event->kind == EVENT_ASSIGN; i++) /* the hand-over lists it */
                 if (is_owner_alert(event->steps.items[i].message, event->steps.items[i].why))

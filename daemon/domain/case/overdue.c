@@ -71,6 +71,19 @@ FollowUp reply_follow_up_new(const LadderScene *scene, const Case *c, int32_t nu
         return reminder_schedule(scene, work, work.due_at);
 }
 
+bool overdue_notice_waits(const FollowUp *work, WallTime now)
+{
+        return !wall_before(now, work->due_at) && wall_before(now, work->notified_at);
+}
+
+FollowUp overdue_reassign(const LadderScene *scene, FollowUp work, Text assignee)
+{
+        FollowUp moved = follow_up_reassigned(work, assignee);
+        if (overdue_notice_waits(&work, scene->now))
+                moved.next_at = ladder_delay_from(scene, scene->policy->least_notice, sending_time(scene, scene->now));
+        return moved;
+}
+
 /* ---- after the due time ------------------------------------------------------------------------------------------ */
 
 /* Returns whether the assignee already has the same message on that day, less than one interval ago. An escalation

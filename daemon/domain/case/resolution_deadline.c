@@ -71,7 +71,7 @@ bool resolution_update(const LadderScene *scene, const Case *next, WallTime kept
                 return false;
 
         const FollowUp f =
-                has_moved ? deadline_new(scene, next->owner, due_at) : follow_up_reassigned(*old, next->owner);
+                has_moved ? deadline_new(scene, next->owner, due_at) : overdue_reassign(scene, *old, next->owner);
         event->resolve_by_policy = by_policy;
         follow_up_add(event, f, arena);
         return true;

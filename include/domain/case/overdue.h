@@ -26,5 +26,10 @@ FollowUp overdue_schedule(const LadderScene *scene, FollowUp work);
  * response deadline. */
 FollowUp reply_follow_up_new(const LadderScene *scene, const Case *c, int32_t number, WallTime written_at);
 
+/* Returns whether the work is overdue, and the notice of that still waits for the assignee's working hours. */
+bool overdue_notice_waits(const FollowUp *work, WallTime now);
+/* Returns the work with its new assignee. They get a notice that waits, so least_notice counts in their hours. */
+FollowUp overdue_reassign(const LadderScene *scene, FollowUp work, Text assignee);
+
 /* Returns the messages to send now, and sets work->next_at to the time of the next ones. Call it at work->next_at. */
 StepList overdue_notify(const LadderScene *scene, FollowUp *work, Arena *arena);

@@ -1,6 +1,7 @@
 /* work_transfer.c - gives items of open work another assignee. The table in case/work.c says which kinds move. */
 #include "case/delivery_key.h"
 #include "case/follow_up.h"
+#include "case/overdue.h"
 #include "case/work.h"
 #include "cases/actions.h"
 #include "cases/events.h"
@@ -50,6 +51,17 @@ static int is_former_owners(Txn *tx, const Case *c, const FollowUp *f, const Cas
         return is_referred < 0 ? is_referred : !is_referred;
 }
 
+/* A reply follows the case by itself, but keeps the time of its escalation. */
+static void reply_retime(const Txn *tx, const Subject *s, Party next, CaseEvent *event)
+{
+        const FollowUp *reply = follow_up_last(s->c.follow_ups, FOLLOW_UP_REPLY);
+        if (!reply || !overdue_notice_waits(reply, tx->now) || follow_up_find(event->follow_ups, reply->number))
+                return;
+        LadderScene theirs = s->scene;
+        theirs.owner = next;
+        follow_up_add(event, overdue_reassign(&theirs, *reply, party_id(next)), tx->arena);
+}
+
 int work_move_with_case(Txn *tx, const Subject *s, CaseEvent *event)
 {
         const Case *c = &s->c;
@@ -57,6 +69,7 @@ int work_move_with_case(Txn *tx, const Subject *s, CaseEvent *event)
         if (!party_is_somebody(next))
                 return 0;
 
+        reply_retime(tx, s, next, event);
         for (size_t i = 0; i < c->follow_ups.count; i++) {
                 const FollowUp *f = &c->follow_ups.items[i];
                 const WorkKind kind = work_kind_of(c, f);
