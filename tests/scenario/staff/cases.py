@@ -259,9 +259,12 @@ class Case:
 
     def undo(self, owner):
         """An absence may have begun since the action, so the case need not return to its previous owner."""
+        was_transfer = self.owner != self.previous.owner
         for name in RESTORED_BY_UNDO:
             setattr(self, name, getattr(self.previous, name))
         self.hand_over(owner)
+        if not was_transfer:  # as after a reopening, the appointment stays with whoever made it
+            self.appointment_with = self.previous.appointment_with
 
     # ---- the resolution deadline
 

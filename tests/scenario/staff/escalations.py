@@ -66,5 +66,7 @@ def is_in_this_summary(model, case, work, who):
     morning of the assignee's manager, even if somebody else gets it. Either may be a part-timer."""
     manager = model.roles.last_rows[model.roles.manager(who)]
     calendars = [model.calendar(case, other) for other in {who, *actors(model, case, work)}]
-    notice_ends = max(after_working_time(calendar, work.due, LEAST_NOTICE) for calendar in calendars)
+    silences = [silence.until for silence in model.silences if silence.to == case.territory and silence.at <= model.now]
+    start = max(work.due, *silences) if silences and work.kind == "resolution" else work.due
+    notice_ends = max(after_working_time(calendar, start, LEAST_NOTICE) for calendar in calendars)
     return next_at_work(manager, manager.next_midnight(notice_ends)) <= model.now
