@@ -476,7 +476,7 @@ static void forecast_met(World *w, const Delivery *d)
 {
         /* What an act says was not to be foreseen. A question was: an event before this one has planned it. What waits
          * already for its reader's hours is no longer foreseen. */
-        bool is_of_act = d->rung < 0 && d->message != MESSAGE_JOINED &&
+        bool is_of_act = d->rung < 0 && d->message != MESSAGE_JOINED && d->message != MESSAGE_REMINDER &&
                          !(is_of_follow_up(d->message) && d->rung != -d->occurrence);
         if (!foreseen.has_forecast || !d->about->c || d->about->c->is_drill || is_of_act ||
             d->row <= foreseen.last_queued)
