@@ -80,7 +80,8 @@ static int plan_find(Txn *tx, const Subject *s, const CaseTransfer *t, const Cas
         return 0;
 }
 
-static int search_begin(Txn *tx, const Subject *s, const CaseTransfer *t, const CaseEvent *event, DutySearch *ret)
+/* Leaves the plan to plan_find(), which reads and routes the response again. Most owners have enough time without it. */
+static DutySearch search_begin(Txn *tx, const Subject *s, const CaseTransfer *t, const CaseEvent *event)
 {
         Subject theirs = *s;
         subject_scene(tx, &theirs, t->to);
@@ -92,11 +93,7 @@ static int search_begin(Txn *tx, const Subject *s, const CaseTransfer *t, const 
                 .refuser = t->reason == TRANSFER_NOT_MINE ? s->c.owner : TEXT_NONE,
         };
         search.of_owner = chance_of_party(&search, t->to, (DutyShift){ 0 });
-        const int r = plan_find(tx, s, t, event, &search.plan);
-        if (r < 0)
-                return r;
-        *ret = search;
-        return 0;
+        return search;
 }
 
 /* Lists those who are on duty now or before the deadline, each with the shift that the case would store. */
@@ -204,12 +201,12 @@ int owner_keep_on_own_duty(Txn *tx, const Subject *s, bool is_staffs_choice, Cas
 {
         if (tx->config->duty_plan_count == 0)
                 return 0;
-        DutySearch search;
-        const int r = search_begin(tx, s, t, event, &search);
-        if (r < 0)
-                return r;
+        DutySearch search = search_begin(tx, s, t, event);
         if (search.of_owner.is_enough && !is_staffs_choice)
                 return 0;
+        const int r = plan_find(tx, s, t, event, &search.plan);
+        if (r < 0)
+                return r;
 
         const OwnDuty own = own_duty_find(tx, &search);
         if (own.best.is_enough && !search.of_owner.is_enough)
@@ -221,12 +218,12 @@ int owner_cover_by_duty(Txn *tx, const Subject *s, bool may_replace, CaseTransfe
 {
         if (tx->config->duty_plan_count == 0)
                 return 0;
-        DutySearch search;
-        const int r = search_begin(tx, s, t, event, &search);
-        if (r < 0)
-                return r;
+        DutySearch search = search_begin(tx, s, t, event);
         if (search.of_owner.is_enough)
                 return 0;
+        const int r = plan_find(tx, s, t, event, &search.plan);
+        if (r < 0)
+                return r;
 
         Chance best = own_duty_find(tx, &search).best;
         const bool is_at_work = text_equal(party_id(t->to), event->by); /* as the event's author */
