@@ -24,13 +24,6 @@ Hours shift_hours(const DutyShift *shift, Party party)
         return hours;
 }
 
-static WallTime noon_of(const Zone *zone, int64_t day)
-{
-        Civil noon = civil_from_days(day);
-        noon.hour = 12;
-        return zone_instant(zone, &noon);
-}
-
 IntervalList shift_cut_into_days(IntervalList times, const Zone *zone, WallTime now, Arena *arena)
 {
         Interval *days = arena_array(arena, Interval, SHIFT_INTERVALS_MAX);
@@ -39,7 +32,7 @@ IntervalList shift_cut_into_days(IntervalList times, const Zone *zone, WallTime 
                 Interval rest = times.items[i];
                 while (wall_before(rest.from, rest.until) && count < SHIFT_INTERVALS_MAX) {
                         const int64_t next_day = zone_day(zone, rest.from) + 1;
-                        const bool goes_on = wall_before(noon_of(zone, next_day), rest.until);
+                        const bool goes_on = wall_before(zone_day_minute(zone, next_day, 12 * 60), rest.until);
                         const WallTime end = goes_on ? zone_day_begins(zone, next_day) : rest.until;
                         if (wall_before(now, end))
                                 days[count++] = (Interval){ rest.from, end };

@@ -84,6 +84,11 @@ WallTime zone_day_begins(const Zone *zone, int64_t day)
         return local_instant(zone, (LocalTime){ day * DAY_US });
 }
 
+WallTime zone_day_minute(const Zone *zone, int64_t day, int minute)
+{
+        return local_instant(zone, (LocalTime){ day * DAY_US + minute * SPAN_MINUTE.us });
+}
+
 static int closure_order(const void *left, const void *right)
 {
         const Closure *a = left, *b = right;

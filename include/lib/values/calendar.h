@@ -26,6 +26,8 @@ Civil zone_local(const Zone *zone, WallTime t);
 WallTime zone_instant(const Zone *zone, const Civil *local);
 int64_t zone_day(const Zone *zone, WallTime t); /* local days since 1970-01-01 */
 WallTime zone_day_begins(const Zone *zone, int64_t day);
+/* When the day's clock shows this many minutes after midnight. From 24 hours on, that is on the next day. */
+WallTime zone_day_minute(const Zone *zone, int64_t day, int minute);
 
 extern const Zone ZONE_UTC;
 

@@ -75,19 +75,13 @@ static void entry_add(RotaReader *reader, Text person, Interval time)
         reader->count++;
 }
 
-static WallTime minute_of_day(const Zone *zone, int64_t day, int minute)
-{
-        const Civil local = civil_from_us(day * SPAN_DAY.us + minute * SPAN_MINUTE.us);
-        return zone_instant(zone, &local);
-}
-
 static void day_add(RotaReader *reader, Text person, const Zone *zone, int64_t day, int weekday)
 {
         for (int i = 0; i < reader->hours->span_count[weekday]; i++) {
                 const DaySpan span = reader->hours->spans[weekday][i];
                 entry_add(reader, person,
-                          (Interval){ minute_of_day(zone, day, span.from_minute),
-                                      minute_of_day(zone, day, span.until_minute) });
+                          (Interval){ zone_day_minute(zone, day, span.from_minute),
+                                      zone_day_minute(zone, day, span.until_minute) });
         }
 }
 
@@ -112,7 +106,7 @@ static void days_add(RotaReader *reader, const WrittenShift *shift, Text person,
         const int64_t first = MAX_OF(zone_day(zone, shift->time.from), zone_day(zone, reader->period.from));
         const int64_t end = MIN_OF(zone_day(zone, shift->time.until), zone_day(zone, reader->period.until));
         for (int64_t day = first; day < end; day++) {
-                const WallTime noon = minute_of_day(zone, day, 12 * 60);
+                const WallTime noon = zone_day_minute(zone, day, 12 * 60);
                 const int weekday = zone_local(zone, noon).weekday;
                 const bool is_holiday = is_closed_at(&of_unit, zone, noon) ||
                                         (shift->person && is_closed_at(&shift->person->hours, zone, noon));
