@@ -32,6 +32,14 @@ void problems_add_of_source(Problems *list, NoticeId notice, const char *fault, 
         p->subject = source;
 }
 
+HealthProblem *problems_add_of_entry(Problems *list, NoticeId notice, Text entry, Text detail)
+{
+        HealthProblem *p = problems_add(list, notice, "the configuration", detail, WALL_NONE);
+        p->kind = "entry";
+        p->subject = entry;
+        return p;
+}
+
 const ProblemRow *problems_find_stored(const Problems *list, NoticeId notice, Text subject)
 {
         const char *name = problem_type(notice)->name;

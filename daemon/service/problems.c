@@ -277,9 +277,7 @@ static void roster_problems_add(const Config *config, Problems *list)
                                                ? faults->first[i]
                                                : (RowFault){ arena_textf(list->arena, "%zu more", faults->more),
                                                              TEXT("closedloopctl reload --plan lists them") };
-                HealthProblem *p = problems_add(list, NOTICE_ROW_FAULTY, "the configuration", fault.detail, WALL_NONE);
-                p->kind = "entry";
-                p->subject = fault.subject;
+                problems_add_of_entry(list, NOTICE_ROW_FAULTY, fault.subject, fault.detail);
         }
 }
 
@@ -294,9 +292,7 @@ static void vacancy_hints_add(const Config *config, Problems *list)
                 const Text subject = vacancy_subject(config, &all.items[i], list->arena);
                 const Text detail =
                         arena_join(list->arena, subject, TEXT(": "), vacancy_cause(&all.items[i], list->arena));
-                HealthProblem *p = problems_add(list, NOTICE_ROW_FAULTY, "the configuration", detail, WALL_NONE);
-                p->kind = "entry";
-                p->subject = subject;
+                HealthProblem *p = problems_add_of_entry(list, NOTICE_ROW_FAULTY, subject, detail);
                 p->is_for_status = true;
                 shown++;
         }
@@ -313,9 +309,7 @@ static void holiday_problems_add(const Config *config, Problems *list)
                 const Text detail = arena_textf(list->arena, "%s has %s", file->name.data,
                                                 wall_before(now, file->ends_at) ? "no holidays beyond the next 30 days"
                                                                                 : "no future holidays");
-                HealthProblem *p = problems_add(list, NOTICE_HOLIDAYS_END, "the configuration", detail, WALL_NONE);
-                p->kind = "entry";
-                p->subject = file->name;
+                problems_add_of_entry(list, NOTICE_HOLIDAYS_END, file->name, detail);
         }
 }
 
@@ -331,9 +325,7 @@ static void rota_problems_add(const Config *config, Problems *list)
                 const Text detail = arena_textf(list->arena, "%s has %s", plan->rota.data,
                                                 wall_before(now, plan->ends_at) ? "no shifts beyond the next 7 days"
                                                                                 : "no future shifts");
-                HealthProblem *p = problems_add(list, NOTICE_ROTA_ENDS, "the configuration", detail, WALL_NONE);
-                p->kind = "entry";
-                p->subject = plan->rota;
+                problems_add_of_entry(list, NOTICE_ROTA_ENDS, plan->rota, detail);
         }
 }
 
@@ -341,9 +333,7 @@ static void duty_problems_add(const Overview *o, Problems *list)
 {
         for (const UnattendedDuty *duty = o->unattended; duty < o->unattended + o->unattended_count; duty++) {
                 const Text detail = arena_text(list->arena, duty->detail);
-                HealthProblem *p = problems_add(list, NOTICE_DUTY_UNATTENDED, "the configuration", detail, WALL_NONE);
-                p->kind = "entry";
-                p->subject = arena_text(list->arena, duty->subject);
+                problems_add_of_entry(list, NOTICE_DUTY_UNATTENDED, arena_text(list->arena, duty->subject), detail);
         }
 }
 

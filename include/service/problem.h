@@ -36,6 +36,8 @@ HealthProblem *problems_add(Problems *list, NoticeId notice, const char *fault, 
 /* Appends a problem whose subject is a source. Nothing is added if the detail is empty. */
 void problems_add_of_source(Problems *list, NoticeId notice, const char *fault, Text source, Text detail,
                             WallTime since);
+/* Appends a problem whose subject is a file, row or name of the configuration. */
+HealthProblem *problems_add_of_entry(Problems *list, NoticeId notice, Text entry, Text detail);
 /* Marks the stored problem with this notice and subject as recovered. A problem of type END_RECOVERED ends only on
  * such evidence. */
 void problems_add_recovery(Problems *list, NoticeId notice, Text subject);
