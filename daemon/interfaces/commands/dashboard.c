@@ -189,7 +189,7 @@ static int account_breakdown_is_available(const Dashboard *d)
                                       .from = q->from,
                                       .until = q->until },
                                     .reads_fields = true };
-        if (!config_has_accounts(d->view->config))
+        if (!config_maps_field(d->view->config, FIELD_ACCOUNT))
                 return 0;
         const CaseFilter filter = case_list_filter(&in_full, d->request->arena);
         return store_case_exists(d->request->store, &filter);

@@ -155,7 +155,7 @@ static void navigation_write(const Visit *v, JsonWriter *w)
                     J_WORD("section", v->kind->section), J_TEXT("name", person ? person->name : TEXT_NONE),
                     J_BOOL("owns_improvements", v->improvements_owned > 0), J_BOOL("has_own_cases", v->has_own_cases),
                     J_BOOL("has_cases", v->has_cases),
-                    J_BOOL("has_accounts", v->has_cases && config_has_accounts(v->config)),
+                    J_BOOL("has_accounts", v->has_cases && config_maps_field(v->config, FIELD_ACCOUNT)),
                     J_BOOL("has_feedback", has_feedback),
                     J_BOOL("has_reports", access_decide(&reader, OPERATION_READ_REPORTS, NULL) != ACCESS_NONE));
 }

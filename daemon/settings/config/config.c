@@ -74,10 +74,10 @@ const Source *config_response_source(const Config *config, Text name)
         return source_is_manual(name) ? &config->manual_source : config_source(config, name);
 }
 
-bool config_has_accounts(const Config *config)
+bool config_maps_field(const Config *config, FieldId field)
 {
         for (size_t i = 0; i < config->source_count; i++)
-                if (config->sources[i].place_of[FIELD_ACCOUNT])
+                if (config->sources[i].place_of[field])
                         return true;
         return false;
 }

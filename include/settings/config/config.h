@@ -492,7 +492,7 @@ const Unit *config_unit(const Config *config, Text name); /* the company, if the
  * like, also about the customer. */
 Text config_cause(const Config *config, Text cause);
 const Source *config_source(const Config *config, Text name);
-bool config_has_accounts(const Config *config);                  /* a source maps the field */
+bool config_maps_field(const Config *config, FieldId field);     /* in any source */
 const Source *config_response_source(const Config *config, Text name); /* also the manual one, which has no retention of its own */
 const Source *config_source_of(const Config *config, Text topic); /* there is one at most; also config->acts */
 

@@ -131,18 +131,10 @@ static bool score_rename(InitRun *x)
 
 /* ---- New rules ---- */
 
-static bool some_source_maps(const Config *config, FieldId field)
-{
-        for (size_t i = 0; i < config->source_count; i++)
-                if (config->sources[i].place_of[field])
-                        return true;
-        return false;
-}
-
 /* If the other sources have comments and no rule looks for threats in them, somebody has decided against it. */
 static bool needs_threat_rule(const InitRun *x, const Config *before)
 {
-        bool is_wanted = !some_source_maps(before, FIELD_COMMENT);
+        bool is_wanted = !config_maps_field(before, FIELD_COMMENT);
         for (const Rule *rule = before->rules.rules; rule < before->rules.rules + before->rules.count; rule++)
                 is_wanted |=
                         memmem(rule->when_text.data, rule->when_text.len, THREAT_FIELD, strlen(THREAT_FIELD)) != NULL;
@@ -176,7 +168,7 @@ bool init_add_rules_plan(InitRun *x, const Config *before)
         if (needs_threat_rule(x, before))
                 rule_put(&rules, x, "says-is-leaving", a->threat_rule, SEVERITY_HIGH);
         const TrialResponse wish = { NAN, .allows_contact = true }, comment = { NAN, "It is the second visit." };
-        if (a->wish_rule.data && (!some_source_maps(before, FIELD_CONTACT_ME) || is_flagged_only_elsewhere(x, wish)))
+        if (a->wish_rule.data && (!config_maps_field(before, FIELD_CONTACT_ME) || is_flagged_only_elsewhere(x, wish)))
                 rule_put(&rules, x, "wants-a-call", a->wish_rule, SEVERITY_NORMAL);
         if (x->loaded->place_of[FIELD_COMMENT] && is_flagged_only_elsewhere(x, comment))
                 rule_put(&rules, x, "no-score",
