@@ -21,6 +21,7 @@ static FigureQuery query_of(const World *w, const StoryLine *line)
                 query.name = option_of(line, grouping_text(by));
                 query.scope = query.name.data ? by : BY_NOTHING;
         }
+        query.reader.reads_all = query.scope == BY_ACCOUNT;
         return query;
 }
 

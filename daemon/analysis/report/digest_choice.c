@@ -88,6 +88,7 @@ static int tables_make(Digesting *g)
         g->days[0] = g->digest.end;
         for (int i = 0; i < DIGEST_PERIODS; i++)
                 g->days[i + 1] = digest_first_day(g->digest.kind, g->days[i]);
+        g->query.reader = figure_reader_of(&g->principal);
         g->query.from = zone_day_begins(zone, g->days[1]);
         g->query.until = zone_day_begins(zone, g->days[0]);
         for (int i = 0; i < (g->digest.kind == DIGEST_FIRST ? 2 : DIGEST_PERIODS) && r >= 0; i++) {

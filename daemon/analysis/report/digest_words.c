@@ -186,11 +186,18 @@ static void figure_number_write(const Digesting *g, FigureId id)
 static FigureGroups causes_of(const Digesting *g)
 {
         const FigureGroups all = g->tables[0].by[DIGEST_BY_CAUSE];
-        FigureGroups causes = { all.items, 0 };
-        while (causes.count < all.count && all.items[causes.count].name.data &&
-               all.items[causes.count].cases >= g->config->reports.at_least)
-                causes.count++;
+        FigureGroups causes = { arena_array(g->arena, Figures, all.count), 0 };
+        for (size_t i = 0; i < all.count; i++)
+                if (all.items[i].name.data && all.items[i].cases >= g->config->reports.at_least)
+                        causes.items[causes.count++] = all.items[i];
         return causes;
+}
+
+/* Returns whether the first of causes_of() is the costliest of all causes. */
+static bool causes_rank_by_cost(const Digesting *g)
+{
+        const FigureGroups all = g->tables[0].by[DIGEST_BY_CAUSE];
+        return summary_ranks_by_cost(all) && all.items[0].cases >= g->config->reports.at_least;
 }
 
 static Text cause_text(const Digesting *g, Text cause)
@@ -257,7 +264,7 @@ static void bars_write(const Digesting *g)
         /* The programme's has more notes, and as little room. */
         const bool has_course = !is_of_causes && g->role != ROLE_PROGRAMME && g->tables[2].all.cases > 0;
         const FigureGroups all = g->tables[0].by[DIGEST_BY_CAUSE];
-        const FigureGroups causes = summary_ranks_by_cost(all) ? causes_of(g) : (FigureGroups){ 0 };
+        const FigureGroups causes = causes_rank_by_cost(g) ? causes_of(g) : (FigureGroups){ 0 };
         const Figures *rest = causes.count > 0 ? &all.items[all.count - 1] : NULL;
         const bool has_rest =
                 rest && !rest->name.data && rest->of[FIGURE_COST].is_enough && rest->of[FIGURE_COST].moments.sum > 0;
@@ -474,7 +481,7 @@ static DigestNote cause_question(const Digesting *g)
         if (causes.count == 0)
                 return (DigestNote){ 0 };
         const Figures *cause = causes.items, *frequent = cause;
-        const bool is_costliest = summary_ranks_by_cost(g->tables[0].by[DIGEST_BY_CAUSE]);
+        const bool is_costliest = causes_rank_by_cost(g);
         for (const Figures *other = causes.items; other < causes.items + causes.count; other++)
                 frequent = other->cases > frequent->cases ? other : frequent;
         cause = is_costliest ? cause : frequent;

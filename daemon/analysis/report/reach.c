@@ -18,20 +18,15 @@ bool reader_has_owner_or_rep_access(const Principal *reader, Operation operation
 }
 
 /* Partial access does not include a case's value or cause. */
-static bool fact_is_fully_readable(const Fact *f, const void *reader)
+static bool reads_cases_in_full(Text owner, const void *reader)
 {
-        return access_decide(reader, OPERATION_READ_CASES, &(Case){ .owner = f->owner, .territory = f->territory }) ==
-               ACCESS_FULL;
+        return owner_access(reader, OPERATION_READ_CASES, owner) == ACCESS_FULL;
 }
 
-bool reach_restrict(const Principal *reader, FigureQuery *query)
+FigureReader figure_reader_of(const Principal *reader)
 {
         /* A reader who may fully read a stranger's case may read every case. */
-        if (!figures_name_accounts(query) || fact_is_fully_readable(&(Fact){ .owner = TEXT("") }, reader))
-                return false;
-        query->is_visible = fact_is_fully_readable;
-        query->viewer = reader;
-        return true;
+        return (FigureReader){ reads_cases_in_full(TEXT(""), reader), reads_cases_in_full, reader };
 }
 
 /* Returns whether the reader may list this case and its comments. A list that is filtered by a response field needs

@@ -24,7 +24,6 @@ typedef struct Reporting {
         const Config *config;
         FigureQuery query;
         FigureTable table, before;
-        bool is_restricted; /* The figures by account cover only the cases that the reader sees in full. */
         Text added;         /* The caveat from pilot_return_words(). */
 } Reporting;
 
@@ -83,7 +82,8 @@ static int64_t rare_personal_groups_drop_count_cases(const Reporting *p, FigureG
             !field_find(&p->config->fields, p->query.field, &field) || !field_is_personal(p->config, field))
                 return 0;
         for (size_t i = 0; i < groups->count; i++)
-                if (groups->items[i].name.data && groups->items[i].cases < p->config->reports.at_least)
+                if (groups->items[i].name.data && groups->items[i].has_unreadable &&
+                    groups->items[i].cases < p->config->reports.at_least)
                         dropped += groups->items[i].cases;
                 else
                         groups->items[kept++] = groups->items[i];
@@ -157,7 +157,7 @@ static void groups_plot(const Reporting *p, const char *key, PlotKind kind, cons
 int64_t summary_missed(const Figures *figures)
 {
         const Figure *in_time = &figures->of[FIGURE_IN_TIME];
-        return in_time->is_enough ? in_time->moments.n - (int64_t)in_time->moments.sum : 0;
+        return in_time->is_enough || in_time->shows_part ? in_time->moments.n - (int64_t)in_time->moments.sum : 0;
 }
 
 bool summary_ranks_by_cost(FigureGroups causes)
@@ -189,6 +189,11 @@ Text summary_cause_coverage(const Figures *all, FigureGroups causes, const Notat
                            { "total", quantity_text(QUANTITY_MONEY, cost->moments.sum, notation, arena) });
 }
 
+static bool has_unreadable_accounts(const Reporting *p)
+{
+        return p->query.by[OF_GROUPS] == BY_ACCOUNT && p->table.all.has_unreadable;
+}
+
 static void summary_members_write(const Reporting *p, FigureGroups causes, const Figures *no_cause)
 {
         JsonWriter *w = p->request->json;
@@ -206,7 +211,7 @@ static void summary_members_write(const Reporting *p, FigureGroups causes, const
                      J_TEXT("added", p->added));
         json_field_integer(w, "unvalued_losses", p->table.all.unvalued_losses);
         json_field_integer(w, "rare", rare_personal_groups_drop_count_cases(p, &groups));
-        if (p->is_restricted)
+        if (!query->reader.reads_all && (query->scope == BY_ACCOUNT || has_unreadable_accounts(p)))
                 json_field_bool(w, "is_restricted", true);
         json_field_bool(w, "counts_accounts", !p->config->reports.is_value_per_case);
         if (query->by[OF_GROUPS] == BY_ACCOUNT && p->request->is_shown && groups.count > ACCOUNTS_SHOWN_MAX) {
@@ -233,23 +238,6 @@ static void summary_members_write(const Reporting *p, FigureGroups causes, const
         definitions_write(w, &p->table.all, &p->before.all, &p->request->notation);
 }
 
-/* Computes the period's figures. Only the figures that name accounts are restricted to the cases that the reader
- * sees, so the totals are the same for every grouping. */
-static int figure_table_compute(Reporting *p)
-{
-        const ReportRequest *request = p->request;
-        int r = figures_make(request->store, p->config, &p->query, request->arena, &p->table);
-        if (r < 0 || !p->is_restricted || p->query.scope == BY_ACCOUNT)
-                return r;
-        p->query.is_visible = NULL;
-        FigureQuery totals = p->query;
-        totals.by[OF_GROUPS] = BY_SOURCE;
-        const FigureGroups named = p->table.by[OF_GROUPS];
-        r = figures_make(request->store, p->config, &totals, request->arena, &p->table);
-        p->table.by[OF_GROUPS] = named;
-        return r;
-}
-
 int summary_write(const ReportRequest *request, const FigureQuery *selection, Summary *ret)
 {
         const ReportPeriod *period = &request->period;
@@ -266,13 +254,11 @@ int summary_write(const ReportRequest *request, const FigureQuery *selection, Su
                 .field = selection->field,
                 .with_all_waiting = true,
                 .with_numbers = selection->with_numbers,
-                .is_visible = selection->is_visible,
-                .viewer = selection->viewer,
+                .reader = selection->reader,
                 .by = { selection->by[0], BY_CAUSE,
                         period->until - period->from > WEEKLY_DAYS_MAX ? BY_MONTH : BY_WEEK },
         };
-        p.is_restricted = selection->is_visible != NULL;
-        int r = figure_table_compute(&p);
+        int r = figures_make(request->store, p.config, &p.query, request->arena, &p.table);
         if (r < 0)
                 return r;
         if (period->from > 0) {
@@ -283,7 +269,7 @@ int summary_write(const ReportRequest *request, const FigureQuery *selection, Su
                 if (r < 0)
                         return r;
         }
-        if (p.table.all.of[FIGURE_KEPT].is_enough && !p.query.is_visible) {
+        if (p.table.all.of[FIGURE_KEPT].is_enough && p.query.scope != BY_ACCOUNT) {
                 r = pilot_return_words(request->store, p.config, &p.query, &request->notation, request->arena,
                                        &p.added);
                 if (r < 0)

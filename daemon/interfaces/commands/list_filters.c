@@ -388,7 +388,7 @@ static bool figure_filter_apply(Listing *l)
              access_decide(&p->principal, OPERATION_READ_REPORTS, NULL) == ACCESS_PARTIAL))
                 query.under = p->principal.teams;
         query.field = query.scope == BY_FIELD ? grouping : TEXT_NONE;
-        (void)reach_restrict(&p->principal, &query);
+        query.reader = figure_reader_of(&p->principal);
         if (!figure_access_check(l, &query, subset) ||
             !store_answered(p->q, p->session, figure_cases_select(l, &query, subset)))
                 return false;

@@ -118,8 +118,7 @@ void command_report(Request *q, const ReportArgs *a, Session *session, WallTime 
             !reach_take(q, session, &query, &request))
                 return;
         Summary summary;
-        if (reach_restrict(&q->principal, &query))
-                request.reach = (Reach){ 0 }; /* most links would lead to lists that count differently */
+        query.reader = figure_reader_of(&q->principal);
         request.is_shown = a->html || (q->interface == INTERFACE_PAGE && !q->is_download);
         json_open(&q->json, '{');
         if (period_widen(&query, &request))

@@ -341,14 +341,15 @@ static const char DRILLS[] =
 static const char SIGNALS[] =
         "{?data}{*data}{kind} {name:log}, found {found}\n  {~}{words}{/}\n{/}{;}no signals: no source or account has gone silent, and no unit shows an unusual change\n{/}";
 
-#define CELL(figure) "{?" figure ".text}{" figure ".text:>14}{;}             -{/}"
+#define CELL(figure) \
+        "{*" figure "}{?text}{text:>14}{;}{?part!=}{part:>9} of {n}{;}             -{/}{/}{/}"
 #define GROUP_NAME "{<person=17}{?name}{?by=rep}{name:person=17}{;}{name:name=17}{/}{;}(none){/}{/}"
 static const char REPORT[] =
         "{*data}{?from}{from} to {;}until {/}{until}{?only}, {?only_by=rep}{only:person}{;}{only:log}{/}{/}: {all.cases:+case}\n"
         "{all.waiting} waiting for a call ({all.overdue} overdue), {all.excused} needed no call, {all.delayed:+late alert}\n"
         "{*all}{?contacted}{~0}contacted and not closed: {contacted} (resolution overdue: {unresolved}); contacted in the last 7 days: "
         "{contacted_week}, 7 to 29 days ago: {contacted_month}, earlier: {contacted_older}{/}\n{/}{/}"
-        "{?is_restricted}figures by account count only the cases that this reader can read in full, with each account's whole value\n{/}"
+        "{?is_restricted}an account's figures count only the cases that this reader can read in full\n{/}"
         "{?unvalued_losses}lost with no known value, so not included in the totals: {unvalued_losses:+case}\n{/}"
         "{?untold}not counted: {untold:+case} in units where nobody is notified\n{/}\n"
         "{<46}{/}      n  95% interval\n"

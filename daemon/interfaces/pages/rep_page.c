@@ -269,7 +269,10 @@ int rep_page(const PageView *p)
         if (r < 0)
                 return r;
         json_field_open(w, "report", '{');
-        r = summary_write(&request, &(FigureQuery){ .scope = BY_REP, .name = id, .by = { BY_MONTH } }, &summary);
+        const FigureQuery query = {
+                .scope = BY_REP, .name = id, .by = { BY_MONTH }, .reader = figure_reader_of(&p->principal)
+        };
+        r = summary_write(&request, &query, &summary);
         if (r < 0)
                 return r;
         results_write(p, &summary.table);

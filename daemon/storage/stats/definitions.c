@@ -321,7 +321,7 @@ void figure_write(JsonWriter *w, const Figures *figures, FigureId id, const Nota
         json_field_number(w, "low", e.low);
         json_field_number(w, "high", e.high);
         if (quantity == QUANTITY_SHARE)
-                json_field_number(w, "part", f->is_enough ? f->moments.sum : NAN);
+                json_field_number(w, "part", f->is_enough || f->shows_part ? f->moments.sum : NAN);
         json_members(w, J_TEXT("text", quantity_text(quantity, e.value, notation, words)),
                      J_TEXT("range", quantity_range(quantity, e.low, e.high, notation, words)));
         json_close(w, '}');
@@ -329,7 +329,9 @@ void figure_write(JsonWriter *w, const Figures *figures, FigureId id, const Nota
 
 Text figure_counts(const Figure *f, Quantity quantity, const Notation *notation, Arena *arena)
 {
-        return f->is_enough ? quantity_counts(quantity, f->estimate.value, f->estimate.n, notation, arena) : TEXT_NONE;
+        if (!f->is_enough && !f->shows_part)
+                return TEXT_NONE;
+        return quantity_counts(quantity, f->estimate.value, f->estimate.n, notation, arena);
 }
 
 void figures_write(JsonWriter *w, const Figures *figures, const Notation *notation)

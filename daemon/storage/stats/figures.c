@@ -81,12 +81,21 @@ typedef struct Counting {
                 Text id;
                 bool is_under;
         } people[SLOTS]; /* what the roster has said */
+        struct {
+                Text id;
+                bool is_readable;
+        } owners[SLOTS];
 } Counting;
 
 static const char *const grouping_texts[BY_MAX] = { "nothing", "rep",   "unit",    "department", "territory", "rule", "source",
                                                     "cause",   "field", "account", "week",       "month",     "year" };
 DEFINE_TEXT(Grouping, grouping)
 DEFINE_PARSE(Grouping, grouping)
+
+bool grouping_is_of_people(Grouping by)
+{
+        return by == BY_REP;
+}
 
 /* For each loop over waits: alerts go first. */
 static void steps_count(Counting *k, size_t steps)
@@ -137,11 +146,34 @@ static uint16_t name_number(Counting *k, Grouping by, Text text)
         return *slot;
 }
 
+/* Remembers the answer, because it depends only on the owner. */
+static bool is_readable(Counting *k, const Fact *f)
+{
+        const FigureReader *reader = &k->query->reader;
+        if (reader->reads_all || !reader->reads_cases_of)
+                return reader->reads_all;
+        const size_t slot = text_hash(f->owner) % SLOTS;
+        if (k->owners[slot].id.data && text_equal(k->owners[slot].id, f->owner))
+                return k->owners[slot].is_readable;
+        const bool found = reader->reads_cases_of(f->owner, reader->userdata);
+        if (!k->owners[slot].id.data) {
+                k->owners[slot].id = arena_text(k->arena, f->owner);
+                k->owners[slot].is_readable = found;
+        }
+        return found;
+}
+
+/* An account's row would reveal the amounts of single cases, so it has only those that the reader may read. */
+static int64_t shown_account(Counting *k, const Fact *f)
+{
+        return is_readable(k, f) ? f->account : 0;
+}
+
 /* An account is named as in the first of its cases that is read. */
 static uint16_t account_number(Counting *k, const Fact *f)
 {
         (void)name_number(k, BY_ACCOUNT, TEXT_NONE);
-        if (f->account == 0)
+        if (shown_account(k, f) == 0)
                 return 0;
         uint16_t *slot = name_slot(k, BY_ACCOUNT, (uint64_t)f->account);
         if (*slot == 0 && (int64_t)k->names[BY_ACCOUNT].count >= memory_share(ACCOUNT_BYTES, 1, ACCOUNTS_MAX)) {
@@ -159,19 +191,9 @@ static uint16_t account_number(Counting *k, const Fact *f)
         return *slot;
 }
 
-bool figures_name_accounts(const FigureQuery *query)
-{
-        return query->scope == BY_ACCOUNT || query->by[0] == BY_ACCOUNT;
-}
-
 static bool needs_fields(const FigureQuery *query)
 {
         return query->field.data || query->by[0] == BY_ACCOUNT;
-}
-
-static bool is_visible(const FigureQuery *query, const Fact *f)
-{
-        return !query->is_visible || query->is_visible(f, query->viewer);
 }
 
 static void day_name(Counting *k, WallTime at)
@@ -229,8 +251,8 @@ static bool case_name(Counting *k, const Fact *f)
         if (wall_before(f->asked_at, k->day) || !wall_before(f->asked_at, k->next_day))
                 day_name(k, f->asked_at);
         const FigureQuery *q = k->query;
-        if ((q->scope == BY_ACCOUNT ? f->account != k->account : k->numbers[q->scope] != k->scope) ||
-            !is_visible(q, f) || (q->includes && !q->includes(f, q->userdata)))
+        if ((q->scope == BY_ACCOUNT ? shown_account(k, f) != k->account : k->numbers[q->scope] != k->scope) ||
+            (q->includes && !q->includes(f, q->userdata)))
                 return false;
         if (q->by[0] == BY_ACCOUNT)
                 k->numbers[BY_ACCOUNT] = account_number(k, f);
@@ -265,12 +287,6 @@ static bool is_under(Counting *k, const Leaders *leaders, Text id)
 
 /* ---- too few to say --------------------------------------------------------------------------------------------- */
 
-/* Most accounts have few cases, and whoever sees an account's figures may read those cases. */
-static int64_t at_least_of(const Counting *k, Grouping by, FigureId id)
-{
-        return MAX_OF(by == BY_ACCOUNT ? 1 : k->config->reports.at_least, FIGURE_KINDS[id].at_least);
-}
-
 /* What was kept and lost says how the closed cases have ended, however many others are open. */
 static void outcomes_hide(Figures *group)
 {
@@ -280,14 +296,25 @@ static void outcomes_hide(Figures *group)
                         group->of[FIGURE_KEPT_CONFIRMED].is_enough = false;
 }
 
+/* Small groups are hidden to prevent unfair comparisons, and to protect the amounts of single cases. A reader who may read
+ * all of a group's cases could add them up, so that reader gets its amounts and the counts behind its shares. */
 static void group_hide(const Counting *k, Grouping by, Figures *group)
 {
-        for (FigureId id = 0; id < FIGURE_MAX; id++)
-                group->of[id].is_enough = group->of[id].moments.n >= at_least_of(k, by, id);
+        const ReportPlan *plan = &k->config->reports;
+        const bool is_of_account = by == BY_ACCOUNT || k->query->scope == BY_ACCOUNT;
+        const int64_t at_least = is_of_account && !group->has_unreadable ? 1 : plan->at_least;
+        for (FigureId id = 0; id < FIGURE_MAX; id++) {
+                Figure *f = &group->of[id];
+                f->is_enough = f->moments.n >= MAX_OF(at_least, FIGURE_KINDS[id].at_least);
+                f->shows_part = !group->has_unreadable && FIGURE_KINDS[id].at_least == 0 && f->moments.n > 0;
+        }
         /* A total names even a single loss, unless it is one person's or could identify a customer. */
-        const bool is_total = by == BY_NOTHING && k->query->scope != BY_REP && k->query->scope != BY_FIELD;
-        group->of[FIGURE_LOST_EARLIER].is_enough = is_total || by == BY_ACCOUNT || group->cases >= k->config->reports.at_least;
+        const bool is_total = by == BY_NOTHING && !grouping_is_of_people(k->query->scope) && k->query->scope != BY_FIELD;
+        group->of[FIGURE_LOST_EARLIER].is_enough = is_total || group->cases >= plan->at_least;
         outcomes_hide(group);
+        const bool has_amounts = k->all.of[FIGURE_COST].moments.n + k->all.of[FIGURE_LOST_IN_PERIOD].moments.n > 0;
+        for (FigureId id = 0; id < FIGURE_MAX && has_amounts && !group->has_unreadable; id++)
+                group->of[id].is_enough |= FIGURE_KINDS[id].quantity == QUANTITY_MONEY;
 }
 
 /* The period's losses would reveal a hidden loss in its own cases. A total without such a loss reveals nothing. */
@@ -299,13 +326,16 @@ static void period_loss_hide(Figures *group, bool is_total)
         all->is_enough = earlier->is_enough && (group->of[FIGURE_LOST].is_enough || has_only_earlier);
 }
 
-/* If exactly one person's figure is hidden, the total minus the others would give it: hide the smallest other row too. */
+/* If exactly one person's figure is hidden, the total minus the others would give it: hide the smallest other row too.
+ * Rows that the reader could count from their cases are left alone. */
 static void second_row_hide(FigureGroups people, FigureId id)
 {
         Figures *smallest = NULL;
         size_t hidden = 0;
         for (Figures *row = people.items; row < people.items + people.count; row++) {
                 const Figure *f = &row->of[id];
+                if (!row->has_unreadable)
+                        continue;
                 hidden += !f->is_enough && f->moments.n > 0;
                 if (f->is_enough && (!smallest || f->moments.n < smallest->of[id].moments.n))
                         smallest = row;
@@ -320,7 +350,7 @@ static void groups_hide(const Counting *k, FigureGroups groups, Grouping by)
 {
         for (size_t i = 0; i < groups.count; i++)
                 group_hide(k, by, &groups.items[i]);
-        for (FigureId id = 0; by == BY_REP && id < FIGURE_MAX; id++)
+        for (FigureId id = 0; grouping_is_of_people(by) && id < FIGURE_MAX; id++)
                 if (FIGURE_KINDS[id].quantity != QUANTITY_SECONDS) /* medians cannot be subtracted */
                         second_row_hide(groups, id);
         for (size_t i = 0; i < groups.count; i++)
@@ -358,7 +388,7 @@ static int waiting_count(const Fact *fact, void *userdata)
 
 /* What a case adds to each group that it is in. */
 typedef struct Contribution {
-        bool is_case, is_claimed, is_sampled, is_excused, is_delayed, is_no, is_miss;
+        bool is_case, is_claimed, is_sampled, is_excused, is_delayed, is_no, is_miss, is_readable;
         double values[FIGURE_MAX];
         Moments moments[FIGURE_MAX]; /* of nothing where it has no value: adding that takes less than asking */
 } Contribution;
@@ -382,6 +412,7 @@ static void contribution_find(const Fact *f, FactPart parts, WallTime now, Contr
 
 static void figures_add(Figures *to, const Contribution *c)
 {
+        to->has_unreadable |= !c->is_readable;
         to->cases += c->is_case;
         to->claimed += c->is_claimed;
         to->sampled += c->is_sampled;
@@ -504,7 +535,7 @@ static int facts_walk(Store *store, const FigureQuery *q, FactVisit visit, void 
 
 _Static_assert(sizeof(((RevenueCase *)0)->labels) == GROUPINGS_MAX * sizeof(uint16_t), "one for each grouping");
 
-/* Every visible case takes its share, whatever the scope, so that a unit's report agrees with its row in a breakdown.
+/* Every case takes its share, whatever the scope, so that a unit's report agrees with its row in a breakdown.
  * `f` is the case as it is now, which decides its rows; `then` is the same at the time that the query is about. */
 static int revenue_collect(Counting *k, Fact f, const Fact *then, RevenueRole role)
 {
@@ -515,6 +546,7 @@ static int revenue_collect(Counting *k, Fact f, const Fact *then, RevenueRole ro
         f.asked_at = role == REVENUE_IN_PERIOD ? f.asked_at : c.lost_at;
         f.account = c.is_erased && q->scope == BY_ACCOUNT ? k->account : f.account; /* see erased_cases_place() */
         c.is_counted = role != REVENUE_PRIOR_LOSS && is_under(k, &q->under, f.rep) && case_name(k, &f);
+        c.is_readable = is_readable(k, &f);
         c.is_lost_in_period = c.class == VALUE_LOST && is_in_period(q, c.lost_at);
         for (size_t i = 0; i < GROUPINGS_MAX; i++)
                 c.labels[i] = k->numbers[q->by[i]];
@@ -525,7 +557,7 @@ static int period_case_collect(const Fact *fact, void *userdata)
 {
         Counting *k = userdata;
         const FigureQuery *q = k->query;
-        if (q->skips_revenue || !fact_was_promised(fact) || !is_in_period(q, fact->asked_at) || !is_visible(q, fact))
+        if (q->skips_revenue || !fact_was_promised(fact) || !is_in_period(q, fact->asked_at))
                 return 0;
         Fact f = *fact, earlier;
         f.has_own_value = k->config->reports.is_value_per_case;
@@ -541,7 +573,7 @@ static int earlier_loss_collect(const Fact *fact, void *userdata)
         f.has_own_value = k->config->reports.is_value_per_case;
         const WallTime lost_at = fact_lost_at(&f);
         const bool is_prior = wall_before(lost_at, q->from);
-        if (!fact_is_lost(&f) || !is_visible(q, &f) || (q->ago.us > 0 && wall_before(wall_sub(q->now, q->ago), lost_at)) ||
+        if (!fact_is_lost(&f) || (q->ago.us > 0 && wall_before(wall_sub(q->now, q->ago), lost_at)) ||
             !(is_prior || is_in_period(q, lost_at)))
                 return 0;
         return revenue_collect(k, f, &f, is_prior ? REVENUE_PRIOR_LOSS : REVENUE_EARLIER_LOSS);
@@ -561,9 +593,9 @@ static void erased_cases_place(const FigureQuery *q, RevenueCase *group, size_t 
 {
         const RevenueCase *named = NULL;
         for (size_t i = 0; i < count; i++)
-                named = group[i].is_counted && !group[i].is_erased ? &group[i] : named;
+                named = group[i].is_counted && group[i].is_readable && !group[i].is_erased ? &group[i] : named;
         for (RevenueCase *c = group; c < group + count; c++) {
-                if (c->is_erased && named && q->by[0] == BY_ACCOUNT)
+                if (c->is_erased && c->is_readable && named && q->by[0] == BY_ACCOUNT)
                         c->labels[0] = named->labels[0];
                 c->is_counted &= !c->is_erased || named || q->scope != BY_ACCOUNT;
         }
@@ -581,7 +613,9 @@ static void period_loss_count(Counting *k, const RevenueCase *c)
         for (size_t i = 0; i < GROUPINGS_MAX && k->query->by[i]; i++) {
                 if (k->query->by[i] < BY_WEEK)
                         k->numbers[k->query->by[i]] = c->labels[i];
-                moments_join(&group_of(k, i)->of[FIGURE_LOST_IN_PERIOD].moments, loss);
+                Figures *row = group_of(k, i);
+                moments_join(&row->of[FIGURE_LOST_IN_PERIOD].moments, loss);
+                row->has_unreadable |= !c->is_readable;
         }
 }
 
@@ -594,6 +628,8 @@ static void revenue_count(Counting *k, const RevenueCase *c)
                 k->numbers[k->query->by[i]] = c->labels[i];
                 rows[count++] = group_of(k, i);
         }
+        for (size_t row = 0; row < count; row++)
+                rows[row]->has_unreadable |= !c->is_readable;
         k->all.unvalued_losses += c->class == VALUE_LOST && isnan(c->worth) && k->config->reports.value != FIELD_ID;
         for (FigureId id = 0; id < FIGURE_LOST_IN_PERIOD; id++) {
                 const double x = FIGURE_KINDS[id].quantity == QUANTITY_MONEY ? revenue_figure(c, id) : NAN;
@@ -638,6 +674,7 @@ static int part_count(const Fact *f, FactPart parts, void *userdata)
         if (q->ago.us > 0)
                 f = fact_as_of(f, then, &earlier);
         contribution_find(f, parts, then, &c);
+        c.is_readable = is_readable(k, f);
         figures_add(&k->all, &c);
         if (parts & PART_CASE)
                 funnel_add(&k->funnel, f, then);
@@ -744,12 +781,10 @@ static void groups_estimate(Figures *groups, size_t count)
                         const Quantity quantity = FIGURE_KINDS[id].quantity;
                         if (quantity == QUANTITY_SHARE)
                                 f->estimate = estimate_share((int64_t)f->moments.sum, f->moments.n);
-                        else if (quantity != QUANTITY_SECONDS)
-                                f->estimate = (quantity == QUANTITY_MONEY ? estimate_sum : estimate_mean)(f->moments);
-                        if (quantity == QUANTITY_MONEY && f->estimate.low < 0 && f->estimate.value >= 0)
-                                f->estimate.low = 0;
-                        if (id >= FIGURE_LOST_EARLIER) /* these cases are no sample, so there is no interval */
+                        else if (quantity == QUANTITY_MONEY) /* A sum is known exactly, so it has no interval. */
                                 f->estimate = (Estimate){ f->moments.n, f->moments.sum, NAN, NAN };
+                        else if (quantity != QUANTITY_SECONDS)
+                                f->estimate = estimate_mean(f->moments);
                 }
         }
 }
@@ -775,16 +810,20 @@ static int cost_order(const void *a, const void *b)
         return x->cases != y->cases ? (y->cases > x->cases ? 1 : -1) : name_order(a, b);
 }
 
+/* Every row that adds to a total is kept. Open work is as of now, so it makes no row in a breakdown by time. */
+static bool group_is_empty(const Figures *f, Grouping by)
+{
+        int64_t count = f->cases + f->excused + f->delayed + f->noes + f->resolutions_missed;
+        for (FigureId id = 0; id < FIGURE_MAX; id++)
+                count += f->of[id].moments.n;
+        return count == 0 && (f->waiting + f->contacted == 0 || by >= BY_WEEK);
+}
+
 static FigureGroups groups_take(const Counting *k, const GroupSet *set, Grouping by, Arena *arena)
 {
         FigureGroups groups = { arena_array(arena, Figures, set->count), 0 };
         for (size_t i = 0; i < set->count; i++) {
-                const Figures *f = &set->items[i];
-                const int64_t attempts = f->noes + f->of[FIGURE_RESOLVED_IN_TIME].moments.n + f->of[FIGURE_ANSWERED].moments.n +
-                                         f->of[FIGURE_RESOLVED_FIRST_TIME].moments.n + f->of[FIGURE_NOT_ASKED].moments.n;
-                const int64_t losses = by == BY_ACCOUNT ? f->of[FIGURE_LOST_EARLIER].moments.n : 0;
-                if (f->cases + f->excused + f->of[FIGURE_WAIT].moments.n + attempts + losses == 0 &&
-                    (f->waiting + f->contacted == 0 || by >= BY_WEEK))
+                if (group_is_empty(&set->items[i], by))
                         continue;
                 groups.items[groups.count] = set->items[i];
                 groups.items[groups.count++].name = arena_text(arena, k->names[by].items[i].text);
@@ -801,7 +840,7 @@ static void table_make(Counting *k, Arena *arena, FigureTable *ret)
         for (int clock = 0; clock < CLOCKS; clock++)
                 medians_find(k, clock);
         groups_estimate(&k->all, 1);
-        group_hide(k, figures_name_accounts(k->query) ? BY_ACCOUNT : BY_NOTHING, &k->all);
+        group_hide(k, BY_NOTHING, &k->all);
         period_loss_hide(&k->all, true);
         *ret = (FigureTable){ .all = k->all, .funnel = k->funnel };
         for (size_t i = 0; i < GROUPINGS_MAX && k->query->by[i]; i++) {
@@ -839,7 +878,7 @@ static Counting *counting_new(const Config *config, const FigureQuery *query, Ar
         k->query = query;
         k->arena = scratch;
         k->parsed = parsed;
-        k->ledger = (Ledger){ config, query->from, query->until, query->is_visible, query->viewer };
+        k->ledger = (Ledger){ config, query->from, query->until };
         k->is_used[query->scope] = true;
         for (size_t i = 0; i < GROUPINGS_MAX; i++)
                 k->is_used[query->by[i]] = true;
@@ -915,7 +954,7 @@ int figures_cases(Store *store, const Config *config, const FigureQuery *query, 
         CLEANUP(arena_freep) Arena *parsed = arena_new(8192);
         Buffer b = buffer_in(arena);
         SubsetScan scan = { counting_new(config, query, scratch, parsed), subset, json_writer(&b) };
-        const bool with_fields = query->field.data != NULL;
+        const bool with_fields = needs_fields(query);
         json_open(&scan.numbers, '[');
         const int r = subset >= SUBSET_WAITING /* all that are outside an empty period */
                               ? store_facts_waiting(store, query->now, query->now, with_fields, fact_select, &scan)

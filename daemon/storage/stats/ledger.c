@@ -94,10 +94,7 @@ static Text groups_missing_value_json(const Ledger *ledger, Arena *arena)
 
 static int earlier_value_add(const void *f, void *userdata)
 {
-        Ledger *ledger = userdata;
-        return !ledger->is_visible || ledger->is_visible(f, ledger->viewer)
-                       ? ledger_add(ledger, revenue_case_of(f, REVENUE_VALUE_ONLY))
-                       : 0;
+        return ledger_add(userdata, revenue_case_of(f, REVENUE_VALUE_ONLY));
 }
 
 static bool value_is_per_revenue_group(const Config *config)

@@ -19,9 +19,8 @@ typedef struct Reach {
 /* Returns true if the reader has access to the cases of this case's current owner, or of the rep for whom it is
  * counted. A list then shows the case, masked if it now has another owner. */
 bool reader_has_owner_or_rep_access(const Principal *reader, Operation operation, const Fact *f);
-/* If the query's results would name accounts, limits it to the cases that the reader sees in full. Returns true if
- * that may leave some out. */
-bool reach_restrict(const Principal *reader, FigureQuery *query);
+/* The result refers to the principal. */
+FigureReader figure_reader_of(const Principal *reader);
 /* Determines whether the reader may list all cases, and all comments, that the query counts. */
 int reach_find(Store *store, const Principal *reader, const FigureQuery *query, Reach *ret) MUST_CHECK;
 

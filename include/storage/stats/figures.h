@@ -57,7 +57,7 @@ typedef enum Grouping {
         BY_SOURCE,
         BY_CAUSE, /* Sorted by cost, highest first. Other groupings are sorted by name, with the nameless group last. */
         BY_FIELD,
-        BY_ACCOUNT, /* the most costly first; no figure is hidden, so set is_visible */
+        BY_ACCOUNT, /* The most costly first. Cases that the reader cannot read in full are in the nameless group. */
         BY_WEEK,  /* named by its Monday, "2026-11-16" */
         BY_MONTH, /* "2026-11" */
         BY_YEAR,
@@ -66,11 +66,19 @@ typedef enum Grouping {
 
 const char *grouping_text(Grouping by);
 bool grouping_parse(Text text, Grouping *ret);
+bool grouping_is_of_people(Grouping by); /* Its rows are named by a person's ID, and get extra protection. */
 
 enum {
         GROUPINGS_MAX = 4,
         RECENT_DAYS = 30 /* The default period of status, metrics and reports, including today. */
 };
+
+/* Says which cases the reader of the figures may read in full. Zeros stand for somebody who may read none. */
+typedef struct FigureReader {
+        bool reads_all;
+        bool (*reads_cases_of)(Text owner, const void *userdata);
+        const void *userdata;
+} FigureReader;
 
 typedef struct FigureQuery {
         WallTime from, until; /* A half-open range for the time of the response; unset: no bound. */
@@ -87,16 +95,14 @@ typedef struct FigureQuery {
         Grouping by[GROUPINGS_MAX]; /* Each grouping is independent, and all are computed in one scan. */
         FactTest includes;          /* Filters the cases. It gets their fields if `field` is set. NULL accepts all. */
         const void *userdata;
-        FactTest is_visible; /* A case that fails this test does not even take a share of its account's value. NULL accepts all. */
-        const void *viewer;  /* the userdata of is_visible */
+        FigureReader reader; /* It changes no figure, only what is shown. */
 } FigureQuery;
-
-bool figures_name_accounts(const FigureQuery *query); /* Returns whether the query groups or selects by account. */
 
 typedef struct Figure {
         Estimate estimate;
         Moments moments; /* The sample behind it. For a share, `sum` is the numerator; for a median, only `n` is set. */
         bool is_enough;  /* false: there are too few cases, so only n may be shown */
+        bool shows_part; /* A share's numerator may be shown, even if its percentage may not. */
 } Figure;
 
 typedef enum ContactAge {
@@ -121,6 +127,7 @@ typedef struct Figures {
         int64_t waiting, overdue; /* as of now */
         int64_t contacted, unresolved, contacted_by_age[AGE_MAX]; /* as of now */
         int64_t noes, resolutions_missed; /* These count attempts, of which a case may have several. */
+        bool has_unreadable; /* It counts a case that the reader may not read in full. */
         Figure of[FIGURE_MAX];
 } Figures;
 

@@ -28,6 +28,7 @@ typedef struct RevenueCase {
         bool is_counted : 1, is_erased : 1;           /* is_counted: the case is in the report's scope. */
         bool has_answer_figure : 1, is_confirmed : 1; /* The case is in the sample of kept_confirmed; its customer has confirmed. */
         bool is_lost_in_period : 1;                   /* Its loss was recorded in the report's period. */
+        bool is_readable : 1;                         /* The report's reader may read it in full. */
         uint16_t labels[4];                           /* its row in each of the report's groupings */
 } RevenueCase;
 

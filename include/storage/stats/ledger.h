@@ -11,8 +11,6 @@ typedef bool (*FactTest)(const Fact *f, const void *userdata);
 typedef struct Ledger {
         const Config *config;
         WallTime from, until; /* the period, half-open; unset: no bound */
-        FactTest is_visible;  /* Filters the earlier cases that supply a value; NULL accepts all. */
-        const void *viewer;   /* the userdata of is_visible */
         RevenueCase *cases;
         size_t count, capacity;
 } Ledger;
