@@ -27,7 +27,9 @@ void report_head_write(const ReportRequest *request)
 {
         Arena *arena = request->arena;
         const Text name = request->period_name;
-        const int64_t last = MIN_OF(request->period.until - 1, zone_day(request->zone, request->now));
+        const int64_t today = zone_day(request->zone, request->now);
+        const bool is_running = request->period.from <= today && today < request->period.until;
+        const int64_t last = is_running ? today : request->period.until - 1;
         json_members(request->json, J_TIME("at", request->now), J_INTEGER("at_us", request->now.us),
                      J_TEXT("period", name), J_TEXT("from", report_day_text(arena, request->period.from)),
                      J_TEXT("until", tally_day_text(arena, last)),

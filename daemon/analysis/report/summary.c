@@ -55,10 +55,13 @@ Text groupable_field_label(const Config *config, FieldId field)
 bool summary_grouping_parse(const Config *config, Text name, Grouping *ret)
 {
         FieldId field;
-        if (grouping_parse(name, ret) && *ret != BY_NOTHING && *ret != BY_FIELD)
+        const bool is_field = field_find(&config->fields, name, &field) && groupable_field_label(config, field).data;
+        const bool is_built_in = grouping_parse(name, ret) && *ret != BY_NOTHING && *ret != BY_FIELD;
+        /* A survey may well have a field "manager" of its own. */
+        if (is_built_in && !(is_field && *ret == BY_MANAGER))
                 return true;
         *ret = BY_FIELD;
-        return field_find(&config->fields, name, &field) && groupable_field_label(config, field).data;
+        return is_field;
 }
 
 static Text grouping_name(const FigureQuery *query, Grouping by)
@@ -116,7 +119,8 @@ static void figure_groups_write(const Reporting *p, const char *key, FigureGroup
         json_field_open(w, key, '[');
         for (size_t i = 0; i < groups.count; i++) {
                 const Text name = groups.items[i].name;
-                const Person *person = by == BY_REP ? roster_person_last(&p->config->roster, name, p->query.now) : NULL;
+                const bool is_person = grouping_is_of_people(by);
+                const Person *person = is_person ? roster_person_last(&p->config->roster, name, p->query.now) : NULL;
                 Text label = TEXT_NONE;
                 if (person)
                         label = person->name;
@@ -125,11 +129,11 @@ static void figure_groups_write(const Reporting *p, const char *key, FigureGroup
                 const char *label_key = NULL;
                 if (by == BY_CAUSE)
                         label_key = "label";
-                else if (by == BY_REP)
+                else if (is_person)
                         label_key = "person";
                 json_open(w, '{');
                 figures_write_labelled(w, &groups.items[i], label_key, label, &p->request->notation);
-                if (by == BY_REP && !person && roster_named(&p->config->roster, name))
+                if (is_person && !person && roster_named(&p->config->roster, name))
                         json_field_text(w, "label", person_label(&p->config->roster, name, p->request->arena));
                 json_close(w, '}');
         }
@@ -254,6 +258,7 @@ int summary_write(const ReportRequest *request, const FigureQuery *selection, Su
                 .field = selection->field,
                 .with_all_waiting = true,
                 .with_numbers = selection->with_numbers,
+                .with_varying = selection->with_varying,
                 .reader = selection->reader,
                 .by = { selection->by[0], BY_CAUSE,
                         period->until - period->from > WEEKLY_DAYS_MAX ? BY_MONTH : BY_WEEK },

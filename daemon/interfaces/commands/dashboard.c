@@ -204,6 +204,29 @@ static double revenue_lost_later(const Figures *all)
         return round(of_cases->moments.sum + all->of[FIGURE_LOST_EARLIER].moments.sum - in_period->moments.sum);
 }
 
+/* Writes the links of the comparison: the groupings that have something to compare, and the current one. */
+static void groupings_write(const Dashboard *d, unsigned varying, bool has_accounts)
+{
+        static const struct {
+                Grouping by;
+                const char *label;
+        } CHOICES[] = {
+                { BY_UNIT, PHRASE("Unit") },           { BY_MANAGER, PHRASE("Manager") },
+                { BY_REP, PHRASE("Rep") },             { BY_DEPARTMENT, PHRASE("Department") },
+                { BY_TERRITORY, PHRASE("Territory") }, { BY_RULE, PHRASE("Rule") },
+                { BY_SOURCE, PHRASE("Survey") },       { BY_WEEK, PHRASE("Week") },
+                { BY_MONTH, PHRASE("Month") },         { BY_ACCOUNT, PHRASE("Account") },
+        };
+        const unsigned offered = varying | 1U << d->query->by[0] | 1U << BY_WEEK | 1U << BY_MONTH |
+                                 (unsigned)has_accounts << BY_ACCOUNT;
+        json_field_open(d->w, "groupings", '[');
+        for (size_t i = 0; i < COUNT_OF(CHOICES); i++)
+                if (offered >> CHOICES[i].by & 1)
+                        json_object(d->w, J_WORD("name", grouping_text(CHOICES[i].by)),
+                                    J_WORD("label", phrase(d->view->eyes.language, CHOICES[i].label)));
+        json_close(d->w, ']');
+}
+
 int dashboard_write(const PageView *view, const ReportRequest *request, const Summary *summary)
 {
         const FigureQuery *query = &summary->query;
@@ -222,10 +245,10 @@ int dashboard_write(const PageView *view, const ReportRequest *request, const Su
         report_links_write(request, scope, query->name);
         json_members(d.w, J_TEXT("only_unit", d.unit),
                      J_BOOL("has_rep_pages", rep_pages_are_accessible(&d, summary->table.by[0])),
-                     J_BOOL("has_accounts", has_accounts > 0),
                      J_INTEGER("missed", summary_missed(&summary->table.all)));
         json_field_number(d.w, "lost_later", revenue_lost_later(&summary->table.all));
         unit_names_write(&d);
+        groupings_write(&d, summary->table.varying, has_accounts > 0);
         r = causes_write(&d, summary);
         if (r < 0)
                 return r;

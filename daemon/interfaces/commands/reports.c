@@ -8,6 +8,7 @@
 #include "report/scores.h"
 #include "report/summary.h"
 #include "report/topics.h"
+#include "stats/shifts.h"
 
 static bool period_take(Request *q, Text name, OptionalInteger first, OptionalInteger last, ReportRequest *request)
 {
@@ -60,9 +61,9 @@ static bool grouping_take(Request *q, const Config *config, Text said, FigureQue
 {
         if (said.data && !summary_grouping_parse(config, said, ret))
                 return request_fail(q, ERROR_USAGE,
-                                    "the grouping must be one of rep, unit, department, territory, rule, source, "
-                                    "cause, account, "
-                                    "week, month, year, or a custom field that has a label in its source");
+                                    "the grouping must be one of rep, manager, unit, department, territory, rule, "
+                                    "source, cause, account, week, month, year, or a custom field that has a label or "
+                                    "erased_with = \"nothing\"");
         if (*ret != BY_FIELD)
                 return true;
         if (query->field.data && !text_equal(query->field, said))
@@ -96,7 +97,8 @@ static bool reach_take(Request *q, Session *session, FigureQuery *query, ReportR
 static bool period_widen(const FigureQuery *query, ReportRequest *request)
 {
         const ReportPeriod given = request->period;
-        if (!request->has_chosen_days || query->by[0] != BY_REP || request->reach.has_cases || request->period_name.data)
+        if (!request->has_chosen_days || !grouping_is_of_people(query->by[0]) || request->reach.has_cases ||
+            request->period_name.data)
                 return false;
         const Civil first = civil_from_days(given.from), last = civil_from_days(given.until - 1);
         request->period = report_period_of(civil_days(first.year, first.month, 1),
@@ -106,10 +108,39 @@ static bool period_widen(const FigureQuery *query, ReportRequest *request)
         return request->period.from != given.from || request->period.until != given.until;
 }
 
+static bool has_several_managers(const ReportRequest *request)
+{
+        const Roster *roster = &request->config->roster;
+        Text first = TEXT_NONE;
+        for (const Person *p = roster->persons; p < roster->persons + roster->person_count; p++) {
+                const bool is_covered = !request->under.count || roster_is_under_any(roster, p->id, &request->under, request->now);
+                if (p->manager.len == 0 || !is_covered)
+                        continue;
+                if (first.data && !text_equal(first, p->manager))
+                        return true;
+                first = p->manager;
+        }
+        return false;
+}
+
+/* A page starts with the widest grouping that has something to compare. Scripts get units whenever there are any. */
+static Grouping default_grouping(const Request *q, const ReportRequest *request, const FigureQuery *query)
+{
+        size_t units;
+        (void)units_under(request->config, &request->under, request->now, request->arena, &units);
+        if (q->interface != INTERFACE_PAGE)
+                return units > 0 ? BY_UNIT : BY_MANAGER;
+        if (query->scope == BY_UNIT)
+                return BY_REP;
+        if (units > 1)
+                return BY_UNIT;
+        return has_several_managers(request) ? BY_MANAGER : BY_REP;
+}
+
 void command_report(Request *q, const ReportArgs *a, Session *session, WallTime now)
 {
         ReportRequest request;
-        FigureQuery query = { .with_all_waiting = true, .by = { BY_UNIT } };
+        FigureQuery query = { .with_all_waiting = true };
         Text scope;
         if (!request_take(q, session, now, &request) || !only_take(q, a->only, &scope, &query.name) ||
             !period_take(q, a->period, a->from, a->until, &request) ||
@@ -117,6 +148,8 @@ void command_report(Request *q, const ReportArgs *a, Session *session, WallTime 
             !grouping_take(q, request.config, scope, &query, &query.scope) || !is_scope_allowed(q, &request, &query) ||
             !reach_take(q, session, &query, &request))
                 return;
+        if (!query.by[0])
+                query.by[0] = default_grouping(q, &request, &query);
         Summary summary;
         query.reader = figure_reader_of(&q->principal);
         request.is_shown = a->html || (q->interface == INTERFACE_PAGE && !q->is_download);
@@ -124,7 +157,7 @@ void command_report(Request *q, const ReportArgs *a, Session *session, WallTime 
         if (period_widen(&query, &request))
                 json_field_bool(&q->json, "is_widened", true);
         const bool has_dashboard = a->html || q->interface == INTERFACE_PAGE;
-        query.with_numbers = has_dashboard;
+        query.with_numbers = query.with_varying = has_dashboard;
         int r = summary_write(&request, &query, &summary);
         if (r >= 0 && has_dashboard) {
                 const PageView view = page_view(q, session, now);

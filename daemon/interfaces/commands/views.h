@@ -343,9 +343,9 @@ static const char SIGNALS[] =
 
 #define CELL(figure) \
         "{*" figure "}{?text}{text:>14}{;}{?part!=}{part:>9} of {n}{;}             -{/}{/}{/}"
-#define GROUP_NAME "{<person=17}{?name}{?by=rep}{name:person=17}{;}{name:name=17}{/}{;}(none){/}{/}"
+#define GROUP_NAME "{<person=17}{?name}{?by=rep,manager}{name:person=17}{;}{name:name=17}{/}{;}(none){/}{/}"
 static const char REPORT[] =
-        "{*data}{?from}{from} to {;}until {/}{until}{?only}, {?only_by=rep}{only:person}{;}{only:log}{/}{/}: {all.cases:+case}\n"
+        "{*data}{?from}{from} to {;}until {/}{until}{?only}, {?only_by=rep,manager}{only:person}{;}{only:log}{/}{/}: {all.cases:+case}\n"
         "{all.waiting} waiting for a call ({all.overdue} overdue), {all.excused} needed no call, {all.delayed:+late alert}\n"
         "{*all}{?contacted}{~0}contacted and not closed: {contacted} (resolution overdue: {unresolved}); contacted in the last 7 days: "
         "{contacted_week}, 7 to 29 days ago: {contacted_month}, earlier: {contacted_older}{/}\n{/}{/}"

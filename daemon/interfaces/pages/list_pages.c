@@ -4,7 +4,7 @@
 
 #include "commands/reassign.h"
 #include "config/taxonomy.h"
-#include "report/reach.h"
+#include "report/summary.h"
 #include "text/grapheme.h"
 #include "text/sink.h"
 #include "visit.h"
@@ -72,6 +72,15 @@ static Text filters_query_string(const Listing *l, unsigned omitted)
         return buffer_text(&b);
 }
 
+static Text row_label(const Listing *l, Text grouping, Text name)
+{
+        Grouping by;
+        if (name.len == 0)
+                return translated(l, PHRASE("none"));
+        return summary_grouping_parse(l->view.config, grouping, &by) && grouping_is_of_people(by) ? page_name(&l->view, name)
+                                                                                                  : name;
+}
+
 static Text value_label(const Listing *l, FilterId id, Text value)
 {
         for (const FilterChoice *choice = FILTER_KINDS[id].choices; choice && choice->value; choice++)
@@ -84,9 +93,7 @@ static Text value_label(const Listing *l, FilterId id, Text value)
         if (id == FILTER_FIGURE && text_is(value, FIGURE_OF_COMMENTS))
                 return translated(l, PHRASE("Comments"));
         if (id == FILTER_GROUP && text_split(&value, '=', &grouping))
-                return value.len == 0             ? translated(l, PHRASE("none"))
-                       : text_is(grouping, "rep") ? page_name(&l->view, value)
-                                                  : value;
+                return row_label(l, grouping, value);
         if (id == FILTER_OWNER)
                 return page_name(&l->view, value);
         if (id == FILTER_TOPIC && topic_find(l->view.config, value))

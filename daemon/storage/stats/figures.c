@@ -68,6 +68,8 @@ typedef struct Counting {
         bool is_used[BY_MAX];     /* by the query, for its groups or its scope */
         uint16_t numbers[BY_MAX]; /* of the names of the case at hand */
         WallTime day, next_day;   /* of that case */
+        unsigned varying;         /* as in FigureTable */
+        uint64_t first_names[BY_CAUSE]; /* the hash of the first counted name of each grouping; 0: none yet */
         uint16_t scope;           /* the number of its name */
         int64_t account;          /* the key of the scope, if that is an account */
         int error;                /* of naming a case */
@@ -87,14 +89,14 @@ typedef struct Counting {
         } owners[SLOTS];
 } Counting;
 
-static const char *const grouping_texts[BY_MAX] = { "nothing", "rep",   "unit",    "department", "territory", "rule", "source",
-                                                    "cause",   "field", "account", "week",       "month",     "year" };
+static const char *const grouping_texts[BY_MAX] = { "nothing", "rep",   "unit",  "department", "territory", "rule",  "source",
+                                                    "manager", "cause", "field", "account",    "week",      "month", "year" };
 DEFINE_TEXT(Grouping, grouping)
 DEFINE_PARSE(Grouping, grouping)
 
 bool grouping_is_of_people(Grouping by)
 {
-        return by == BY_REP;
+        return by == BY_REP || by == BY_MANAGER;
 }
 
 /* For each loop over waits: alerts go first. */
@@ -139,7 +141,10 @@ static uint16_t name_number(Counting *k, Grouping by, Text text)
                 return 0;
         if (text.len > TALLY_NAME_BYTES_MAX)
                 text = text_cut(text, TALLY_NAME_BYTES_MAX);
-        const uint64_t key = text_hash(text);
+        /* A field's values are typed by people, so they match as account names do. */
+        const uint64_t key = by == BY_FIELD ? (uint64_t)account_key(text, k->parsed) : text_hash(text);
+        if (key == 0) /* a placeholder, such as "n/a" */
+                return 0;
         uint16_t *slot = name_slot(k, by, key);
         if (*slot == 0 && set->count < GROUPS_MAX)
                 *slot = name_add(k, by, text, key);
@@ -238,13 +243,43 @@ static Text field_text(Counting *k, const Fact *f)
         return buffer_text(&b);
 }
 
+/* Returns the case's group in a grouping before BY_CAUSE. */
+static Text group_name(const Counting *k, const Fact *f, Grouping by)
+{
+        const Roster *roster = &k->config->roster;
+        const WallTime now = k->query->now;
+        if (by == BY_REP)
+                return f->spares_rep ? TEXT_NONE : f->rep;
+        if (by == BY_TERRITORY)
+                return roster_retained_territory(roster, f->territory, f->asked_at, now);
+        if (by == BY_MANAGER) {
+                const Party rep = roster_party_or_leaver(roster, f->rep, now);
+                return party_is_somebody(rep) ? roster_manager(roster, rep, now) : TEXT_NONE;
+        }
+        const Text *texts[] = {
+                [BY_UNIT] = &f->unit, [BY_DEPARTMENT] = &f->department, [BY_RULE] = &f->rule, [BY_SOURCE] = &f->source
+        };
+        return *texts[by];
+}
+
+static void varying_note(Counting *k, const Fact *f)
+{
+        for (Grouping by = BY_REP; by < BY_CAUSE; by++) {
+                if (k->varying >> by & 1)
+                        continue;
+                const uint64_t name = text_hash(group_name(k, f, by)) | 1;
+                if (k->first_names[by] != 0 && k->first_names[by] != name)
+                        k->varying |= 1U << by;
+                k->first_names[by] = name;
+        }
+}
+
 /* Returns whether the case is in the scope. */
 static bool case_name(Counting *k, const Fact *f)
 {
-        const Text *texts[] = { [BY_REP] = &f->rep, &f->unit, &f->department, &f->territory, &f->rule, &f->source };
         for (Grouping by = BY_REP; by < BY_CAUSE; by++)
                 if (k->is_used[by])
-                        k->numbers[by] = name_number(k, by, by == BY_REP && f->spares_rep ? TEXT_NONE : *texts[by]);
+                        k->numbers[by] = name_number(k, by, group_name(k, f, by));
         k->numbers[BY_CAUSE] = name_number(k, BY_CAUSE, config_cause(k->config, f->cause));
         if (k->query->field.data)
                 k->numbers[BY_FIELD] = name_number(k, BY_FIELD, field_text(k, f));
@@ -676,6 +711,8 @@ static int part_count(const Fact *f, FactPart parts, void *userdata)
         contribution_find(f, parts, then, &c);
         c.is_readable = is_readable(k, f);
         figures_add(&k->all, &c);
+        if (q->with_varying)
+                varying_note(k, f);
         if (parts & PART_CASE)
                 funnel_add(&k->funnel, f, then);
         if ((parts & PART_CASE) && k->counted)
@@ -842,7 +879,7 @@ static void table_make(Counting *k, Arena *arena, FigureTable *ret)
         groups_estimate(&k->all, 1);
         group_hide(k, BY_NOTHING, &k->all);
         period_loss_hide(&k->all, true);
-        *ret = (FigureTable){ .all = k->all, .funnel = k->funnel };
+        *ret = (FigureTable){ .all = k->all, .funnel = k->funnel, .varying = k->varying };
         for (size_t i = 0; i < GROUPINGS_MAX && k->query->by[i]; i++) {
                 groups_estimate(k->by[i].items, k->by[i].count);
                 ret->by[i] = groups_take(k, &k->by[i], k->query->by[i], arena);
@@ -867,8 +904,17 @@ FigureQuery figures_before(FigureQuery query, WallTime from, WallTime until)
         query.ago = wall_since(wall_earlier(query.until, tomorrow), until);
         query.from = from;
         query.until = until;
-        query.with_all_waiting = query.with_numbers = false;
+        query.with_all_waiting = query.with_numbers = query.with_varying = false;
         return query;
+}
+
+/* A territory stands for its row, and a person may be given by name. */
+static Text scope_name(const Config *config, const FigureQuery *query)
+{
+        if (grouping_is_of_people(query->scope) && query->name.len > 0)
+                return roster_canonical_id(&config->roster, query->name);
+        const Territory *row = query->scope == BY_TERRITORY ? roster_territory(&config->roster, query->name, query->now) : NULL;
+        return row ? row->pattern : query->name;
 }
 
 static Counting *counting_new(const Config *config, const FigureQuery *query, Arena *scratch, Arena *parsed)
@@ -885,7 +931,7 @@ static Counting *counting_new(const Config *config, const FigureQuery *query, Ar
         if (query->scope == BY_ACCOUNT)
                 k->account = account_key(query->name, parsed);
         else if (query->scope)
-                k->scope = name_number(k, query->scope, query->name);
+                k->scope = name_number(k, query->scope, scope_name(config, query));
         return k;
 }
 

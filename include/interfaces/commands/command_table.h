@@ -276,8 +276,8 @@
           "list active silences. --all includes expired ones", .view = SILENCES, .example = "--all") \
         X(REPORT, "report", REPORTS, CLI | API | WEB, READ_REPORTS, READ, command_report, ReportArgs, ARG_PERIOD ARG_FOR \
           ARG_FORMATS ARG_GROUPING, \
-          "report response times, recovery, revenue and root causes. Groupings: rep, unit, department, territory, " \
-          "rule, source, cause, account, week, month, year, or a labelled field. Periods: 30-days (default), week, " \
+          "report response times, recovery, revenue and root causes. Groupings: rep, manager, unit, department, territory, " \
+          "rule, source, cause, account, week, month, year, or a labelled or kept field. Periods: 30-days (default), week, " \
           "month, " \
           "last-month, quarter, last-quarter, year, last-year, all. --for shows only what that person may see", .view = REPORT, \
           .html = PAGE_REPORT_HTML, .csv = "groups", .is_filtered = true, .route = { "report", "getReport", "Report" }, \

@@ -52,9 +52,10 @@ typedef enum Grouping {
         BY_REP,
         BY_UNIT,
         BY_DEPARTMENT,
-        BY_TERRITORY,
+        BY_TERRITORY, /* the matching row of territories.csv */
         BY_RULE,
         BY_SOURCE,
+        BY_MANAGER, /* today's manager of the rep */
         BY_CAUSE, /* Sorted by cost, highest first. Other groupings are sorted by name, with the nameless group last. */
         BY_FIELD,
         BY_ACCOUNT, /* The most costly first. Cases that the reader cannot read in full are in the nameless group. */
@@ -91,6 +92,7 @@ typedef struct FigureQuery {
         Text field;       /* for BY_FIELD: the name of a response field */
         bool with_all_waiting;      /* `waiting`, `contacted` and their parts also count cases from outside the period. */
         bool with_numbers;          /* fill FigureTable.numbers */
+        bool with_varying;          /* fill FigureTable.varying */
         bool skips_revenue;         /* the sums of money stay empty */
         Grouping by[GROUPINGS_MAX]; /* Each grouping is independent, and all are computed in one scan. */
         FactTest includes;          /* Filters the cases. It gets their fields if `field` is set. NULL accepts all. */
@@ -140,6 +142,7 @@ typedef struct FigureTable {
         Figures all;
         FigureGroups by[GROUPINGS_MAX];
         CaseFunnel funnel; /* for all cases together */
+        unsigned varying;  /* 1 << Grouping for each grouping before BY_CAUSE that would have several rows */
         Text numbers;      /* with with_numbers: the result of figures_cases() for SUBSET_CASES */
 } FigureTable;
 
