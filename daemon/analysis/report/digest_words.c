@@ -171,12 +171,12 @@ static void figure_number_write(const Digesting *g, FigureId id)
 {
         const Figures *now = &g->tables[0].all, *before = &g->tables[1].all;
         number_write(g, (DigestNumber){
-                .key = FIGURE_KINDS[id == FIGURE_LOST_IN_PERIOD ? FIGURE_LOST : id].key, /* its published key in a digest */
+                .key = FIGURE_KINDS[id].key,
                 .name = say(g, FIGURE_KINDS[id].title),
                 .text = figure_text(g, now, id),
                 .before = figure_text(g, before, id),
                 .url = figure_url(g, 0, now, id),
-                .counts = counts_text(g, now, id),
+                .counts = figure_basis(now, id, &g->notation, g->arena),
                 .counts_before = counts_text(g, before, id),
                 .is_number = now->of[id].is_enough && isfinite(now->of[id].estimate.value),
         });
@@ -237,6 +237,8 @@ static void numbers_write(const Digesting *g)
         json_field_open(g->json, "numbers", '[');
         for (size_t i = 0; i < NUMBERS; i++) {
                 FigureId id = OF_ROLE[g->role][i];
+                if (id == FIGURE_KEPT && g->config->reports.hides_kept)
+                        id = g->role == ROLE_FINANCE ? FIGURE_RECOVERY : FIGURE_AT_RISK;
                 if (g->role != ROLE_FINANCE && FIGURE_KINDS[id].quantity == QUANTITY_MONEY && !now->of[id].is_enough)
                         id = FIGURE_WAIT;
                 if (g->role == ROLE_OPERATIONS && i < causes.count)
@@ -848,7 +850,7 @@ int digest_write(Digesting *g, JsonWriter *w)
                 json_field_text(w, "cases_url", cases_url(g, 0, NULL, TEXT_NONE));
                 figures_funnel_write(w, &g->tables[0], 0, &g->notation);
         }
-        definitions_write(w, &g->tables[0].all, &g->tables[1].all, &g->notation);
+        definitions_write(w, g->config, &g->tables[0].all, &g->tables[1].all, &g->notation);
         int r = voices_write(g);
         return r < 0 ? r : notes_write(g);
 }

@@ -42,9 +42,15 @@ static const struct {
 #define SAY(s, ...) phrase_with((s)->arena, (s)->notation.language, __VA_ARGS__)
 #define WORDS(s, english) text_from(phrase((s)->notation.language, english))
 
+/* A pilot's amounts are estimates, so cents would claim too much. */
+static double estimate_rounded(Quantity quantity, double value)
+{
+        return quantity == QUANTITY_MONEY ? round(value) : value;
+}
+
 static Text amount_text(const PilotSheet *s, Quantity quantity, double value)
 {
-        return quantity_text(quantity, value, &s->notation, s->arena);
+        return quantity_text(quantity, estimate_rounded(quantity, value), &s->notation, s->arena);
 }
 
 static Text count_text(const PilotSheet *s, int64_t count)
@@ -77,7 +83,8 @@ static void estimate_write(const PilotSheet *s, const char *key, Quantity quanti
                              J_TEXT("range", difference_text(s, quantity, e.low, e.high)));
         else
                 json_members(s->w, J_TEXT("text", amount_text(s, quantity, e.value)),
-                             J_TEXT("range", quantity_range(quantity, e.low, e.high, &s->notation, s->arena)),
+                             J_TEXT("range", quantity_range(quantity, estimate_rounded(quantity, e.low),
+                                                            estimate_rounded(quantity, e.high), &s->notation, s->arena)),
                              J_TEXT("counts", quantity_counts(quantity, e.value, e.n, &s->notation, s->arena)));
         json_close(s->w, '}');
 }

@@ -6,6 +6,7 @@
 #include "report/pilot_report.h"
 #include "report/plot.h"
 #include "roster/person_label.h"
+#include "stats/figure_labels.h"
 #include "stats/shifts.h"
 
 enum {
@@ -110,6 +111,8 @@ static void figures_object_write(const Reporting *p, const char *key, const Figu
 {
         json_field_open(p->request->json, key, '{');
         figures_write(p->request->json, f, &p->request->notation);
+        if (f == &p->table.all)
+                json_field_bool(p->request->json, "is_total", true);
         json_close(p->request->json, '}');
 }
 
@@ -156,12 +159,6 @@ static void groups_plot(const Reporting *p, const char *key, PlotKind kind, cons
                             points, groups.count };
         json_key(p->request->json, key);
         plot_write(p->request->json, &plot, &p->request->notation);
-}
-
-int64_t summary_missed(const Figures *figures)
-{
-        const Figure *in_time = &figures->of[FIGURE_IN_TIME];
-        return in_time->is_enough || in_time->shows_part ? in_time->moments.n - (int64_t)in_time->moments.sum : 0;
 }
 
 bool summary_ranks_by_cost(FigureGroups causes)
@@ -239,7 +236,9 @@ static void summary_members_write(const Reporting *p, FigureGroups causes, const
         groups_plot(p, "course", PLOT_LINE, course, p->table.by[OF_TIME], FIGURE_IN_TIME);
         if (query->scope == BY_REP)
                 groups_plot(p, "own_course", PLOT_LINE, course, p->table.by[OF_TIME], FIGURE_IN_TIME_OWN);
-        definitions_write(w, &p->table.all, &p->before.all, &p->request->notation);
+        definitions_write(w, p->config, &p->table.all, &p->before.all, &p->request->notation);
+        figure_labels_write(w, p->request->notation.language);
+        json_field_bool(w, "has_kept", !figure_is_off(p->config, &p->table.all, FIGURE_KEPT));
 }
 
 int summary_write(const ReportRequest *request, const FigureQuery *selection, Summary *ret)

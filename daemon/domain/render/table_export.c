@@ -12,6 +12,7 @@ typedef enum CellFormat {
         CELL_DECIMAL,
         CELL_PERCENT,
         CELL_HOURS,
+        CELL_MONEY,
 } CellFormat;
 
 static const struct {
@@ -24,6 +25,7 @@ static const struct {
         [CELL_DECIMAL] = { 1, 1, "" },
         [CELL_PERCENT] = { 100, 1, " (%)" },
         [CELL_HOURS] = { 1.0 / 3600, 1, " (h)" },
+        [CELL_MONEY] = { 1, 2, "" },
 };
 
 typedef struct ExportColumn {
@@ -33,7 +35,6 @@ typedef struct ExportColumn {
         const char *qualifier; /* follows the heading; may be NULL */
 } ExportColumn;
 
-/* Workbooks and scripts refer to the headings, so a heading stays when a page rewords its label. */
 static const ExportColumn OWNERS[] = {
         { PHRASE("Owner"), "name", CELL_NAME },
         { PHRASE("Open"), "open", CELL_WHOLE },
@@ -48,49 +49,11 @@ static const ExportColumn OWNERS[] = {
         { PHRASE("Requests for help"), "help_requests", CELL_WHOLE },
         { 0 },
 };
-static const ExportColumn WEEK[] = {
-        { PHRASE("Name"), "name", CELL_NAME },
-        { PHRASE("Cases"), "in_time.n", CELL_WHOLE },
-        { PHRASE("Contacted on time"), "in_time.value", CELL_PERCENT },
-        { PHRASE("Waiting"), "waiting", CELL_WHOLE },
-        { PHRASE("Overdue"), "overdue", CELL_WHOLE },
-        { 0 },
-};
 static const ExportColumn TOPICS[] = {
         { PHRASE("Topic"), "label", CELL_NAME },
         { PHRASE("Comments"), "count", CELL_WHOLE },
         { PHRASE("Comments"), "share", CELL_PERCENT },
         { PHRASE("Change"), "change", CELL_WHOLE },
-        { 0 },
-};
-static const ExportColumn REPORT[] = {
-        { PHRASE("Name"), "person|label|name", CELL_NAME },
-        { PHRASE("Cases"), "cases", CELL_WHOLE },
-        { PHRASE("Waiting"), "waiting", CELL_WHOLE },
-        { PHRASE("Overdue"), "overdue", CELL_WHOLE },
-        { PHRASE("Contacted on time"), "in_time.value", CELL_PERCENT },
-        { PHRASE("on time, without our delays"), "in_time_own.value", CELL_PERCENT },
-        { PHRASE("to the first contact"), "wait.value", CELL_HOURS },
-        { PHRASE("working time to the contact"), "working_wait.value", CELL_HOURS },
-        { PHRASE("recovered"), "recovery.value", CELL_PERCENT },
-        { PHRASE("second score"), "second_score.value", CELL_DECIMAL },
-        { PHRASE("revenue kept"), "kept.value", CELL_WHOLE },
-        { PHRASE("lost or at risk"), "cost.value", CELL_WHOLE },
-        { PHRASE("Unresolved"), "unresolved", CELL_WHOLE },
-        { PHRASE("Not closed, contacted in the last 7 days"), "contacted_week", CELL_WHOLE },
-        { PHRASE("Not closed, contacted 7 to 29 days ago"), "contacted_month", CELL_WHOLE },
-        { PHRASE("Not closed, contacted 30 or more days ago"), "contacted_older", CELL_WHOLE },
-        { PHRASE("to resolve"), "resolution.value", CELL_HOURS },
-        { PHRASE("resolved on time"), "resolved_in_time.value", CELL_PERCENT },
-        { PHRASE("recovery confirmed"), "recovery_confirmed.value", CELL_PERCENT },
-        { PHRASE("answered"), "answered.value", CELL_PERCENT },
-        { PHRASE("resolved the first time"), "resolved_first_time.value", CELL_PERCENT },
-        { PHRASE("said no"), "said_no.value", CELL_PERCENT },
-        { PHRASE("not asked"), "not_asked.value", CELL_PERCENT },
-        { PHRASE("Missed resolution deadlines"), "resolutions_missed", CELL_WHOLE },
-        { PHRASE("revenue lost"), "lost.value", CELL_WHOLE },
-        { PHRASE("revenue lost in earlier cases"), "lost_earlier.value", CELL_WHOLE },
-        { PHRASE("revenue lost in the period"), "lost_in_period.value", CELL_WHOLE },
         { 0 },
 };
 static const ExportColumn SCORES[] = {
@@ -110,14 +73,33 @@ static const ExportColumn SCORES[] = {
         { 0 },
 };
 
-static const struct {
+typedef struct ExportTable {
         const char *page, *table;
-        const ExportColumn *columns;
-} TABLES[] = {
-        { "team", "owners", OWNERS },     { "team", "territories", WEEK }, { "team", "units", WEEK },
-        { "feedback", "topics", TOPICS }, { "report", "groups", REPORT },  { "report", "causes", REPORT },
-        { "scores", "groups", SCORES },
+        const ExportColumn *columns; /* NULL: the page's JSON member "columns" has them */
+        const char *total;           /* The path of the row of totals; NULL: there is none. */
+} ExportTable;
+
+static const ExportTable TABLES[] = {
+        { "team", "owners", OWNERS },        { "team", "territories", NULL, "." }, { "team", "units", NULL, "." },
+        { "feedback", "topics", TOPICS },    { "report", "groups", NULL, "all" },  { "report", "causes", NULL },
+        { "scores", "groups", SCORES, "total" },
 };
+
+/* Reads [{"heading", "path", "format"}]. The headings are already translated. */
+static const ExportColumn *columns_read(const JsonValue *list, Arena *arena)
+{
+        static const char *const NAMES[] = { [CELL_NAME] = "name",       [CELL_WHOLE] = "whole", [CELL_DECIMAL] = "decimal",
+                                             [CELL_PERCENT] = "percent", [CELL_HOURS] = "hours", [CELL_MONEY] = "money" };
+        ExportColumn *columns = arena_array(arena, ExportColumn, json_count(list) + 1), *next = columns;
+        for (JsonWalk walk = json_walk(list); json_next(&walk); next++) {
+                const size_t format = text_index(json_text(json_get(walk.value, TEXT("format"))), NAMES, COUNT_OF(NAMES));
+                must(format < COUNT_OF(NAMES));
+                *next = (ExportColumn){ arena_text(arena, json_text(json_get(walk.value, TEXT("heading")))).data,
+                                        arena_text(arena, json_text(json_get(walk.value, TEXT("path")))).data,
+                                        (CellFormat)format };
+        }
+        return columns;
+}
 
 static void heading_put(Spreadsheet *s, const ExportColumn *column)
 {
@@ -141,6 +123,13 @@ static void cell_put(Spreadsheet *s, const ExportColumn *column, const JsonValue
                 spreadsheet_put_phrase(s, PHRASE("none"));
 }
 
+static void cells_put(Spreadsheet *s, const ExportColumn *columns, const JsonValue *row)
+{
+        for (const ExportColumn *column = columns; column->path; column++)
+                cell_put(s, column, row);
+        spreadsheet_end_row(s);
+}
+
 bool table_export(Buffer *out, const char *page, Text table, const JsonValue *data, const Language *language)
 {
         Spreadsheet s = { .out = out, .language = language };
@@ -150,14 +139,17 @@ bool table_export(Buffer *out, const char *page, Text table, const JsonValue *da
                 i++;
         if (i == COUNT_OF(TABLES))
                 return false;
+        const ExportTable *t = &TABLES[i];
+        const ExportColumn *columns = t->columns ? t->columns : columns_read(json_get(data, TEXT("columns")), out->arena);
         buffer_put_literal(out, SPREADSHEET_BOM);
-        for (const ExportColumn *column = TABLES[i].columns; column->path; column++)
+        for (const ExportColumn *column = columns; column->path; column++)
                 heading_put(&s, column);
         spreadsheet_end_row(&s);
-        for (JsonWalk rows = json_walk(json_get(data, text_from(TABLES[i].table))); json_next(&rows);) {
-                for (const ExportColumn *column = TABLES[i].columns; column->path; column++)
-                        cell_put(&s, column, rows.value);
-                spreadsheet_end_row(&s);
+        for (JsonWalk rows = json_walk(json_get(data, text_from(t->table))); json_next(&rows);)
+                cells_put(&s, columns, rows.value);
+        if (t->total) {
+                spreadsheet_put_phrase(&s, PHRASE("Total"));
+                cells_put(&s, columns + 1, view_value(data, text_from(t->total)));
         }
         return true;
 }

@@ -1,5 +1,6 @@
 #include "render/view.h"
 
+#include <math.h>
 #include <stdlib.h>
 #include <time.h>
 
@@ -135,10 +136,11 @@ static Text localized(const Rendering *v, const JsonValue *value, Text form)
                 return localize_whole(number, &(Notation){ v->language }, arena);
         if (text_is(form, "percent") && json_number(value, &number))
                 return localize_percent(number, &(Notation){ v->language }, arena);
-        if (!text_is(form, "money") || !json_number(value, &number))
+        if ((!text_is(form, "money") && !text_is(form, "estimate")) || !json_number(value, &number))
                 return value_text(arena, value);
         const Notation notation = { v->language, json_text(path_find(v, TEXT("currency"))) };
-        return localize_money(number, MONEY_ROUNDED, &notation, arena);
+        const bool is_rounded = text_is(form, "estimate") || fabs(number) >= 1e6;
+        return localize_money(number, is_rounded ? MONEY_ROUNDED : MONEY_CENTS, &notation, arena);
 }
 
 /* The width of a column of people: that which the view gives, or what the longest label needs. */

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "answers.h"
+#include "report/period.h"
 #include "stats/figures.h"
 #include "store/cases.h"
 #include "store/outbox.h"
@@ -208,14 +209,20 @@ static int fact_take(const Fact *f, void *userdata)
         return 0;
 }
 
-/* As in a report that covers no other case of the account. */
+/* What the case adds to the report of its month. A loss counts in the month in which it was recorded. */
 static int worth_find(Tale *tale)
 {
         const Teller *t = tale->by;
-        const FigureQuery query = { tale->fact.asked_at, wall_add(tale->fact.asked_at, (Span){ 1 }), t->now };
+        const Zone *zone = t->eyes.zone;
         const ValueClass class = fact_value_class(&tale->fact);
+        const WallTime at = class == VALUE_LOST ? fact_lost_at(&tale->fact) : tale->fact.asked_at;
+        ReportPeriod month;
+        must(report_period_named(TEXT("month"), zone_day(zone, at), &month));
+        const FigureQuery query = { zone_day_begins(zone, month.from), zone_day_begins(zone, month.until), t->now };
         CaseAmount *amounts;
-        tale->sum = class == VALUE_KEPT ? FIGURE_KEPT : class == VALUE_LOST ? FIGURE_LOST : FIGURE_AT_RISK;
+        tale->sum = class == VALUE_KEPT ? FIGURE_KEPT : class == VALUE_LOST ? FIGURE_LOST_IN_PERIOD : FIGURE_AT_RISK;
+        if (tale->sum == FIGURE_KEPT && t->config->reports.hides_kept)
+                return 0;
         const int count = figures_amounts(session_store(t->session), t->config, &query, tale->sum, t->q->arena, &amounts);
         for (int i = 0; i < count; i++)
                 if (amounts[i].number == tale->c.number)
@@ -292,13 +299,14 @@ static const char *number_title(const Tale *tale, FigureId id)
 {
         if (id == FIGURE_WAIT && fact_is_met_by_appointment(&tale->fact))
                 return PHRASE("time to agree an appointment");
-        return FIGURE_KINDS[id == FIGURE_LOST ? FIGURE_LOST_IN_PERIOD : id].title; /* a single case has no period */
+        return FIGURE_KINDS[id].title;
 }
 
 /* What this case adds to the report. */
 static void numbers_write(const Tale *tale, JsonWriter *w)
 {
-        static const FigureId SHOWN[] = { FIGURE_WAIT, FIGURE_KEPT, FIGURE_LOST, FIGURE_AT_RISK, FIGURE_SECOND_SCORE };
+        static const FigureId SHOWN[] = { FIGURE_WAIT, FIGURE_KEPT, FIGURE_LOST_IN_PERIOD, FIGURE_AT_RISK,
+                                          FIGURE_SECOND_SCORE };
         const Teller *t = tale->by;
         json_field_open(w, "numbers", '[');
         for (size_t i = 0; i < COUNT_OF(SHOWN); i++) {

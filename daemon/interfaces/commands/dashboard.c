@@ -7,6 +7,7 @@
 #include "commands/improvements.h"
 #include "config/taxonomy.h"
 #include "report/scores.h"
+#include "stats/figure_labels.h"
 #include "stats/shifts.h"
 
 enum {
@@ -201,7 +202,7 @@ static double revenue_lost_later(const Figures *all)
         const Figure *of_cases = &all->of[FIGURE_LOST], *in_period = &all->of[FIGURE_LOST_IN_PERIOD];
         if (!of_cases->is_enough || !in_period->is_enough)
                 return NAN;
-        return round(of_cases->moments.sum + all->of[FIGURE_LOST_EARLIER].moments.sum - in_period->moments.sum);
+        return round(100 * (of_cases->moments.sum + all->of[FIGURE_LOST_EARLIER].moments.sum - in_period->moments.sum)) / 100;
 }
 
 /* Writes the links of the comparison: the groupings that have something to compare, and the current one. */
@@ -244,8 +245,8 @@ int dashboard_write(const PageView *view, const ReportRequest *request, const Su
                 return has_accounts;
         report_links_write(request, scope, query->name);
         json_members(d.w, J_TEXT("only_unit", d.unit),
-                     J_BOOL("has_rep_pages", rep_pages_are_accessible(&d, summary->table.by[0])),
-                     J_INTEGER("missed", summary_missed(&summary->table.all)));
+                     J_BOOL("has_rep_pages", rep_pages_are_accessible(&d, summary->table.by[0])));
+        figure_columns_write(d.w, request->config, &summary->table.all, query->by[0], request->notation.language);
         json_field_number(d.w, "lost_later", revenue_lost_later(&summary->table.all));
         unit_names_write(&d);
         groupings_write(&d, summary->table.varying, has_accounts > 0);

@@ -342,33 +342,39 @@ static const char SIGNALS[] =
         "{?data}{*data}{kind} {name:log}, found {found}\n  {~}{words}{/}\n{/}{;}no signals: no source or account has gone silent, and no unit shows an unusual change\n{/}";
 
 #define CELL(figure) \
-        "{*" figure "}{?text}{text:>14}{;}{?part!=}{part:>9} of {n}{;}             -{/}{/}{/}"
+        "{*" figure "}{?text}{text:>14}{;}{?part!=}{?n>9}{part:>8}{;}{part:>9}{/} of {n}{;}             -{/}{/}{/}"
 #define GROUP_NAME "{<person=17}{?name}{?by=rep,manager}{name:person=17}{;}{name:name=17}{/}{;}(none){/}{/}"
+/* The labels are too long for column headings, so they stand above the table. */
+#define GROUP_TABLE(a, b, c) \
+        "\n(1) {labels." a "}\n(2) {labels." b "}\n(3) {labels." c "}\n" \
+        "{<person=17}{by}{/}  cases           (1)           (2)           (3)\n" \
+        "{*groups}" GROUP_NAME "{cases:>7}" CELL(a) CELL(b) CELL(c) "\n{/}" \
+        "{*all}{<person=17}total{/}{cases:>7}" CELL(a) CELL(b) CELL(c) "\n{/}"
 static const char REPORT[] =
         "{*data}{?from}{from} to {;}until {/}{until}{?only}, {?only_by=rep,manager}{only:person}{;}{only:log}{/}{/}: {all.cases:+case}\n"
-        "{all.waiting} waiting for a call ({all.overdue} overdue), {all.excused} needed no call, {all.delayed:+late alert}\n"
-        "{*all}{?contacted}{~0}contacted and not closed: {contacted} (resolution overdue: {unresolved}); contacted in the last 7 days: "
+        "{all.excused} needed no call, {all.delayed:+late alert}\n"
+        "now: {all.waiting} waiting for a call ({all.overdue} overdue)\n"
+        "{*all}{?contacted}{~0}now contacted and not closed: {contacted}{?unresolved} (resolution overdue: {unresolved}){/}; contacted in the last 7 days: "
         "{contacted_week}, 7 to 29 days ago: {contacted_month}, earlier: {contacted_older}{/}\n{/}{/}"
         "{?is_restricted}an account's figures count only the cases that this reader can read in full\n{/}"
         "{?unvalued_losses}lost with no known value, so not included in the totals: {unvalued_losses:+case}\n{/}"
         "{?untold}not counted: {untold:+case} in units where nobody is notified\n{/}\n"
-        "{<46}{/}      n  95% interval\n"
-        "{*definitions}{?is_hidden}{;}{?key=in_time_own,working_wait,kept_confirmed}{title}\n{<31}{/}{;}{title:31}{/}"
-        "{*figure}{?text}{text:>15}{;}{?is_enough}  not yet known{;}not enough data{/}{/} {n:>6}"
-        "{?range}  {range}{/}{/}\n{/}{/}"
+        "{<48}{/}{<22}basis{/}95% interval\n"
+        "{*definitions}{?is_hidden}{;}{?key!=cost}{?key=in_time_own,working_wait,kept_confirmed,lost_earlier}{title}\n{<31}{/}{;}{title:31}{/}"
+        "{*figure}{?text}{text:>15}{;}{?is_enough}  not yet known{;}not enough data{/}{/}"
+        "{?range}  {<22}{?basis}{basis}{;}n = {n}{/}{/}{range}{;}{?basis}  {basis}{/}{/}{/}\n{/}{/}{/}"
         "{?added}{~0}{added}{/}\n{/}" FUNNEL_TEXT
-        "{?groups}\n{<person=17}{by}{/}  cases       on time   median wait     recovered          kept{?by=account}  lost or at risk{?all.lost_earlier.n}  lost earlier{/}{/}\n"
-        "{*groups}" GROUP_NAME "{cases:>7}"
-        "{?by=rep}" CELL("in_time_own") CELL("working_wait") "{;}" CELL("in_time") CELL("wait") "{/}"
-        CELL("recovery") CELL("kept") "{?by=account}   " CELL("cost") "{?all.lost_earlier.n}" CELL("lost_earlier") "{/}{/}\n{/}{?by=rep}System delays are excluded. Waits are in working hours.\n{/}{/}"
+        "{?groups}{?by=rep}" GROUP_TABLE("in_time_own", "working_wait", "recovery") "{;}" GROUP_TABLE("in_time", "wait", "recovery") "{/}"
+        "{?all.cost.n|all.lost_in_period.n}{?has_kept}" GROUP_TABLE("kept", "at_risk", "lost_in_period")
+        "{;}" GROUP_TABLE("cost", "at_risk", "lost_in_period") "{/}{/}{/}"
         "{?all.unresolved|all.answered.n}\nResolutions\n{<person=17}{by}{/}   overdue   median time{?all.answered.n}     confirmed    reply rate said no{/}\n"
         "{*groups}" GROUP_NAME "{unresolved:>10}" CELL("resolution")
         "{?all.answered.n}" CELL("recovery_confirmed") CELL("answered") "{noes:>8}{/}\n{/}{/}"
         "{?all.sampled}\nStaff recorded {all.claimed:+contact}, and we asked customers to verify {all.sampled}.\n{<person=17}{by}{/}claimed  asked  answered     confirmed\n"
         "{*groups}" GROUP_NAME "{claimed:>7}{sampled:>7}{confirmed.n:>10}" CELL("confirmed") "\n{/}{/}"
-        "{?causes}\ncause              cases  lost/at risk\n"
-        "{*causes}{<17}{name:name=17}{/}{cases:>7}" CELL("cost") "\n{/}"
-        "{*no_cause}{<17}no cause recorded{/}{cases:>7}" CELL("cost") "\n{/}{?cause_coverage}{~0}{cause_coverage}{/}\n{/}{/}{/}";
+        "{?causes}\ncause              cases{?all.cost.n}  {labels.cost}{/}\n"
+        "{*causes}{<17}{name:name=17}{/}{cases:>7}{?all.cost.n}" CELL("cost") "{/}\n{/}"
+        "{*no_cause}{<17}no cause recorded{/}{cases:>7}{?all.cost.n}" CELL("cost") "{/}\n{/}{?cause_coverage}{~0}{cause_coverage}{/}\n{/}{/}{/}";
 
 #define SCORE_LINE(title, key) \
         "{?" key "_responses}" title "{" key "_text:>15} {" key "_responses:>10}  {" key "_range:17}{previous." key "_text}\n{/}"

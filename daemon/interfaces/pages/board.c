@@ -5,7 +5,8 @@
 #include "commands/sheet.h"
 #include "math/tally.h"
 #include "page_parts.h"
-#include "report/summary.h"
+#include "report/reach.h"
+#include "stats/figure_labels.h"
 #include "store/cases.h"
 #include "team.h"
 
@@ -125,8 +126,10 @@ static int results_write(const PageView *p, const SheetReader *reader, const Cas
         json_members(
                 w, J_INTEGER("days", zone_day(reader->zone, p->now) + 1 - first),
                 J_TEXT("list", arena_join(p->q->arena, scope, TEXT("from="), tally_day_text(p->q->arena, first), TEXT("&"))),
-                J_INTEGER("missed", summary_missed(&table.all)), J_INTEGER("older_overdue", period.older),
+                J_INTEGER("older_overdue", period.older),
                 J_BOOL("is_of_company", !reader->under.count), J_BOOL("has_links", reach.has_cases));
+        figure_labels_write(w, p->eyes.language);
+        figure_on_time_columns_write(w, p->eyes.language);
         groups_write(w, "territories", table.by[0], &reader->notation);
         groups_write(w, "units", table.by[1], &reader->notation);
         return 0;

@@ -398,6 +398,8 @@ const Option OPTIONS[] = {
           .sentence = "field that contains a customer's value; its unit is the currency" },
         { "reports.value_per", OPTION_CHOICE, "account|case", .fallback = "\"account\"",
           .sentence = "count the value once per account (or customer) and period, or once per case, which suits order values" },
+        { "reports.revenue_kept", OPTION_FLAG, .fallback = "true",
+          .sentence = "show \"Revenue kept\", the whole value of the recovered accounts, on pages and in exports, digests and stories" },
         { "reports.watched", OPTION_FLAG, .fallback = "false",
           .sentence = "show the last 30 days' statistics in status and metrics" },
         { "reports.second_score", OPTION_SPAN, .min = 86400, .max = 731 * 86400,

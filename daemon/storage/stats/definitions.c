@@ -6,6 +6,7 @@
 
 #include "case/deadline.h"
 #include "resolution_figures.h"
+#include "stats/figure_labels.h"
 #include "store/reporting.h"
 
 /* clang-format off */
@@ -230,7 +231,7 @@ static FunnelItem subset_funnel_item(Subset subset)
 static FigureKind subset_kind(Subset subset)
 {
         static const FigureKind COUNTS[SUBSET_MAX] = {
-                [SUBSET_CASES] = { "cases", .title = PHRASE("All cases") },
+                [SUBSET_CASES] = { "cases", .title = PHRASE("Cases") },
                 [SUBSET_MISSED] = { "missed", .title = PHRASE("Missed deadlines") },
                 [SUBSET_DELAYED] = { "delayed", .title = PHRASE("Late alerts") },
                 [SUBSET_EXCUSED] = { "excused", .title = PHRASE("No call needed") },
@@ -240,9 +241,9 @@ static FigureKind subset_kind(Subset subset)
                 [SUBSET_OVERDUE] = { "overdue", .title = PHRASE("Call overdue") },
                 [SUBSET_CONTACTED] = { "contacted", .title = PHRASE("Contacted") },
                 [SUBSET_UNRESOLVED] = { "unresolved", .title = PHRASE("Resolution overdue") },
-                [SUBSET_CONTACTED_BY_AGE + AGE_WEEK] = { "contacted-week", .title = PHRASE("Contacted in the last 7 days") },
-                [SUBSET_CONTACTED_BY_AGE + AGE_MONTH] = { "contacted-month", .title = PHRASE("Contacted 7 to 29 days ago") },
-                [SUBSET_CONTACTED_OLDER] = { "contacted-older", .title = PHRASE("Contacted 30 or more days ago") },
+                [SUBSET_CONTACTED_BY_AGE + AGE_WEEK] = { "contacted-week", .title = PHRASE("Still open, contacted in the last 7 days") },
+                [SUBSET_CONTACTED_BY_AGE + AGE_MONTH] = { "contacted-month", .title = PHRASE("Still open, contacted 7 to 29 days ago") },
+                [SUBSET_CONTACTED_OLDER] = { "contacted-older", .title = PHRASE("Still open, contacted 30 or more days ago") },
         };
         if (subset >= SUBSET_FUNNEL && subset < SUBSET_WAITING)
                 return (FigureKind){ funnel_item_key(subset_funnel_view(subset), subset_funnel_item(subset)),
@@ -259,6 +260,11 @@ bool subset_parse(Text key, Subset *ret)
                         return true;
                 }
         return false;
+}
+
+const char *subset_key(Subset subset)
+{
+        return subset_kind(subset).key;
 }
 
 const char *subset_title(Subset subset)
@@ -334,6 +340,17 @@ Text figure_counts(const Figure *f, Quantity quantity, const Notation *notation,
         return quantity_counts(quantity, f->estimate.value, f->estimate.n, notation, arena);
 }
 
+Text figure_basis(const Figures *figures, FigureId id, const Notation *notation, Arena *arena)
+{
+        const Figure *f = &figures->of[id];
+        const Text counts = figure_counts(f, FIGURE_KINDS[id].quantity, notation, arena);
+        if (!counts.data || subset_part((Subset)id) != PART_DEADLINE)
+                return counts;
+        return phrase_with(arena, notation->language, PHRASE("%part% of %n% deadlines"),
+                           { "part", localize_whole(f->moments.sum, notation, arena) },
+                           { "n", localize_whole((double)f->moments.n, notation, arena) });
+}
+
 void figures_write(JsonWriter *w, const Figures *figures, const Notation *notation)
 {
         figures_write_labelled(w, figures, NULL, TEXT_NONE, notation);
@@ -359,6 +376,9 @@ void figures_write_labelled(JsonWriter *w, const Figures *figures, const char *k
                 if (id == FIGURE_NOT_ASKED)
                         json_members(w, J_INTEGER("noes", figures->noes), J_INTEGER("resolutions_missed", figures->resolutions_missed));
         }
+        const Figure *in_time = &figures->of[FIGURE_IN_TIME];
+        const bool hides_missed = !in_time->is_enough && !in_time->shows_part && in_time->moments.n > 0;
+        json_field_number(w, "missed", hides_missed ? NAN : (double)in_time->moments.n - in_time->moments.sum);
 }
 
 void figures_funnel_write(JsonWriter *w, const FigureTable *table, int64_t at_least, const Notation *notation)
@@ -377,23 +397,29 @@ void figures_funnel_write(JsonWriter *w, const FigureTable *table, int64_t at_le
 /* The figures about customers' replies need a question, and those about exceptions need an exception. */
 static bool is_irrelevant(const Figures *figures, FigureId id)
 {
+        if (id == FIGURE_LOST) /* It usually equals all revenue lost. */
+                return fabs(figures->of[id].moments.sum - figures->of[FIGURE_LOST_IN_PERIOD].moments.sum) < 0.005 &&
+                       figures->of[FIGURE_LOST_EARLIER].moments.n == 0;
         if (id < FIGURE_RECOVERY_CONFIRMED || id == FIGURE_LOST_IN_PERIOD)
                 return false;
         return figures->of[id >= FIGURE_NOT_ASKED ? id : FIGURE_ANSWERED].moments.n == 0;
 }
 
-void definitions_write(JsonWriter *w, const Figures *figures, const Figures *earlier, const Notation *notation)
+void definitions_write(JsonWriter *w, const Config *config, const Figures *figures, const Figures *earlier,
+                       const Notation *notation)
 {
+        CLEANUP(arena_freep) Arena *words = arena_new(1024);
         json_field_open(w, "definitions", '[');
         for (FigureId id = 0; id < FIGURE_MAX; id++) {
                 const FigureKind *kind = &FIGURE_KINDS[id];
                 json_open(w, '{');
                 json_members(w, J_WORD("key", kind->key), J_WORD("title", phrase(notation->language, kind->title)),
                              J_WORD("definition", phrase(notation->language, kind->definition)));
-                json_field_bool(w, "is_hidden", is_irrelevant(figures, id));
+                json_field_bool(w, "is_hidden", figure_is_off(config, figures, id) || is_irrelevant(figures, id));
+                json_field_text(w, "basis", figure_basis(figures, id, notation, words));
                 const Figure *now = &figures->of[id], *then = &earlier->of[id];
-                json_field_text(w, "trend", now->is_enough && then->is_enough ? text_from(estimate_trend(then->estimate, now->estimate))
-                                                                              : TEXT_NONE);
+                const bool has_trend = now->is_enough && then->is_enough && kind->quantity != QUANTITY_MONEY;
+                json_field_text(w, "trend", has_trend ? text_from(estimate_trend(then->estimate, now->estimate)) : TEXT_NONE);
                 json_key(w, "figure");
                 figure_write(w, figures, id, notation);
                 json_key(w, "earlier");

@@ -69,7 +69,7 @@ Text quantity_text(Quantity quantity, double value, const Notation *notation, Ar
         if (quantity == QUANTITY_SCORE || quantity == QUANTITY_CHANGE)
                 return localize_tenths(value, quantity == QUANTITY_CHANGE, notation->language, arena);
         if (quantity == QUANTITY_MONEY)
-                return localize_money(value, MONEY_WHOLE, notation, arena);
+                return localize_money(value, MONEY_CENTS, notation, arena);
         return localize_whole(value, notation, arena);
 }
 

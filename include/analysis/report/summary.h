@@ -23,8 +23,6 @@ bool summary_grouping_parse(const Config *config, Text name, Grouping *ret);
  * erased. Returns TEXT_NONE for all other fields, including those that identify the customer. */
 Text groupable_field_label(const Config *config, FieldId field);
 
-/* Returns the number of missed deadlines, or 0 if there are too few cases to report it. */
-int64_t summary_missed(const Figures *figures);
 /* Returns a sentence that says for how many of the cases the cause is known, or TEXT_NONE if all or none have a
  * cause. */
 Text summary_cause_coverage(const Figures *all, FigureGroups causes, const Notation *notation, Arena *arena);

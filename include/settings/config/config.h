@@ -275,6 +275,7 @@ typedef struct ReportPlan {
         bool is_value_per_case; /* else an account's value counts once: stats/ledger.h */
         Text currency;     /* its unit; may be absent */
         Span second_score; /* for so long after an answer the customer's next one is looked for; 0: it is not */
+        bool hides_kept;   /* Pages, exports and digests leave out "Revenue kept". */
         bool is_watched;   /* status and metrics have the figures of the last days */
         struct {
                 const Source *source; /* of the answers to "did we get in touch?"; NULL: nobody is asked */

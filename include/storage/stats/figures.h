@@ -169,6 +169,7 @@ typedef enum Subset {
 } Subset;
 
 bool subset_parse(Text key, Subset *ret);
+const char *subset_key(Subset subset);
 const char *subset_title(Subset subset); /* a translatable phrase */
 bool subset_is_money(Subset subset);
 /* Gives the subset's case numbers as a JSON array. A case appears once for each of its deadlines that counts. For a
@@ -204,10 +205,12 @@ bool fact_value(const Fact *fact, FigureId id, WallTime now, double *ret);
  * may not be shown are null. */
 void figure_write(JsonWriter *w, const Figures *figures, FigureId id, const Notation *notation);
 Text figure_counts(const Figure *f, Quantity quantity, const Notation *notation, Arena *arena); /* absent if it is hidden */
+/* Returns the counts behind a share with their unit, such as "95 of 173 deadlines"; absent if they are hidden. */
+Text figure_basis(const Figures *figures, FigureId id, const Notation *notation, Arena *arena);
 /* Writes the name, the counts and each figure, under its key, as members of an open JSON object. */
 void figures_write(JsonWriter *w, const Figures *figures, const Notation *notation);
 void figures_write_labelled(JsonWriter *w, const Figures *figures, const char *key, Text label, const Notation *notation);
 void figures_funnel_write(JsonWriter *w, const FigureTable *table, int64_t at_least, const Notation *notation);
 /* Writes the member "definitions", with {"key", "title", "definition", "is_hidden", "trend", "figure", "earlier"}
- * for each figure. Figures about customers' replies are hidden if nobody was asked. */
-void definitions_write(JsonWriter *w, const Figures *figures, const Figures *earlier, const Notation *notation);
+ * for each figure. A figure is hidden if its feature is off, or if it would say nothing new. */
+void definitions_write(JsonWriter *w, const Config *config, const Figures *figures, const Figures *earlier, const Notation *notation);

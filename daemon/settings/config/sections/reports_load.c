@@ -111,6 +111,7 @@ void load_reports(Loader *l)
         plan->at_least = setting_integer(reports, "at_least");
         plan->second_score = setting_span(reports, "second_score");
         plan->is_value_per_case = text_is(setting_text(reports, "value_per"), "case");
+        plan->hides_kept = !setting_flag(reports, "revenue_kept");
         plan->is_watched = setting_flag(reports, "watched");
         wins_read(l, reports, plan);
         load_taxonomy(l);
