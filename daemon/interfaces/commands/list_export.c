@@ -7,6 +7,7 @@
 #include "config/taxonomy.h"
 #include "message/details.h"
 #include "render/spreadsheet.h"
+#include "stats/figure_labels.h"
 
 /* The headings are in the order in which response_cells_write() and case_cells_write() write their cells. */
 static const char *const RESPONSE_HEADINGS[] = {
@@ -97,8 +98,10 @@ static void custom_field_labels_collect(const Config *config, Arena *arena, List
 void list_export_begin(const Listing *l, Buffer *out, ListExport *ret)
 {
         Spreadsheet s = { .out = out, .language = l->view.eyes.language };
+        const bool has_parts = l->amount_count > 0 && !l->query.lists_comments;
         *ret = (ListExport){ .lists_comments = l->query.lists_comments,
-                             .has_amounts = l->amount_count > 0 && !l->query.lists_comments,
+                             .has_amounts = has_parts && subset_is_money(l->subset),
+                             .has_shares = has_parts && !subset_is_money(l->subset),
                              .has_counted_cases = l->view.principal.has_counted_cases,
                              .hits = l->results.hits,
                              .count = l->results.count };
@@ -113,6 +116,10 @@ void list_export_begin(const Listing *l, Buffer *out, ListExport *ret)
         spreadsheet_put_phrase(&s, PHRASE("Source"));
         if (ret->has_amounts)
                 spreadsheet_put_phrase(&s, PHRASE("Included in the total"));
+        if (ret->has_shares) {
+                spreadsheet_put_text(&s, share_part_label((FigureId)l->subset, s.language, out->arena));
+                spreadsheet_put_text(&s, share_sample_label((FigureId)l->subset, s.language, out->arena));
+        }
         spreadsheet_end_row(&s);
 }
 
@@ -138,6 +145,10 @@ int list_export_rows(const PageView *p, ListExport *export, size_t max, Buffer *
                                                  : row.c.source);
                 if (export->has_amounts)
                         spreadsheet_put_number(&s, row.counted.is_known ? row.counted.number : NAN, 2);
+                if (export->has_shares) {
+                        spreadsheet_put_number(&s, (double)row.share_part, 0);
+                        spreadsheet_put_number(&s, (double)row.share_of, 0);
+                }
                 spreadsheet_end_row(&s);
         }
         return 0;

@@ -300,11 +300,17 @@ static bool filter_names_check(const Listing *l)
         return !is_cause_unknown || filter_name_check_used_by_cases(l, FILTER_CAUSE, (CaseFilter){ .cause = cause });
 }
 
-static bool fact_matches_unit_and_access(const Fact *f, const void *userdata)
+static bool name_matches(Text wanted, Text name)
+{
+        return !wanted.data || text_equal(wanted, name.data ? name : TEXT(FILTER_UNSET));
+}
+
+static bool fact_matches_filter_and_access(const Fact *f, const void *userdata)
 {
         const CaseQuery *query = userdata;
-        const Text unit = query->filter.unit;
-        if (unit.data && !text_equal(unit, f->unit.data ? f->unit : TEXT(FILTER_UNSET)))
+        const CaseFilter *filter = &query->filter;
+        if (!name_matches(filter->unit, f->unit) || !name_matches(filter->department, f->department) ||
+            !name_matches(filter->cause, f->cause))
                 return false;
         return reader_has_owner_or_rep_access(
                 &query->principal, query->lists_comments ? OPERATION_READ_COMMENTS : OPERATION_READ_CASES, f);
@@ -333,9 +339,10 @@ static int figure_cases_select(Listing *l, const FigureQuery *query, Subset subs
 {
         const PageView *p = &l->view;
         Store *store = session_store(p->session);
-        if (!subset_is_money(subset))
+        const bool is_share = subset < SUBSET_CASES && FIGURE_KINDS[subset].quantity == QUANTITY_SHARE;
+        if (!subset_is_money(subset) && !is_share)
                 return figures_cases(store, p->config, query, subset, p->q->arena, &l->query.filter.numbers);
-        const int count = figures_amounts(store, p->config, query, (FigureId)subset, p->q->arena, &l->amounts);
+        const int count = (is_share ? figures_share_parts : figures_amounts)(store, p->config, query, (FigureId)subset, p->q->arena, &l->amounts);
         Buffer b = buffer_in(p->q->arena);
         JsonWriter w = json_writer(&b);
         l->amount_count = (size_t)MAX_OF(count, 0);
@@ -343,7 +350,8 @@ static int figure_cases_select(Listing *l, const FigureQuery *query, Subset subs
                 qsort(l->amounts, l->amount_count, sizeof(CaseAmount), amount_compare_by_case_number);
         json_open(&w, '[');
         for (int i = 0; i < count; i++)
-                json_put_integer(&w, l->amounts[i].number);
+                for (int64_t times = MAX_OF(l->amounts[i].of, INT64_C(1)); times > 0; times--) /* as in figures_cases() */
+                        json_put_integer(&w, l->amounts[i].number);
         json_close(&w, ']');
         l->query.filter.numbers = buffer_text(&b);
         return MIN_OF(count, 0);
@@ -356,7 +364,27 @@ static void amounts_attach(Listing *l)
                 const CaseAmount *found = bsearch(&(CaseAmount){ hit->number }, l->amounts, l->amount_count,
                                                   sizeof(CaseAmount), amount_compare_by_case_number);
                 hit->counted = found && !l->query.lists_comments ? found->amount : 0;
+                hit->counted_of = found && !l->query.lists_comments ? found->of : 0;
         }
+}
+
+/* Computes the figure that a page shows above its cases, unless a filter that reports lack has narrowed the list. */
+static int listed_figure_compute(Listing *l, const FigureQuery *query)
+{
+        static const FilterId NARROWING[] = { FILTER_SEARCH, FILTER_STATE,    FILTER_OWNER,   FILTER_TERRITORY, FILTER_SEVERITY,
+                                              FILTER_TOPIC,  FILTER_CUSTOMER, FILTER_ACCOUNT, FILTER_SOURCE };
+        const PageView *p = &l->view;
+        bool is_wanted = l->subset < SUBSET_CASES && l->query.is_counted && !l->query.lists_comments &&
+                         l->query.scope != SCOPE_FILTER_MINE;
+        for (size_t i = 0; i < COUNT_OF(NARROWING); i++)
+                is_wanted &= !l->values[NARROWING[i]].data;
+        if (!is_wanted)
+                return 0;
+        FigureTable *table = arena_new_of(p->q->arena, FigureTable);
+        FigureQuery total = *query;
+        total.skips_revenue = !subset_is_money(l->subset);
+        l->figures = &table->all;
+        return figures_make(session_store(p->session), p->config, &total, p->q->arena, table);
 }
 
 /* Restricts the list to the cases behind a report's metric or row. The report's own code selects them, so that the
@@ -372,7 +400,7 @@ static bool figure_filter_apply(Listing *l)
                               p->now,
                               .zone = p->eyes.zone,
                               .name = l->values[FILTER_GROUP],
-                              .includes = fact_matches_unit_and_access,
+                              .includes = fact_matches_filter_and_access,
                               .userdata = &l->query };
         Subset subset = SUBSET_CASES;
         Text grouping = TEXT_NONE;
@@ -389,8 +417,10 @@ static bool figure_filter_apply(Listing *l)
                 query.under = p->principal.teams;
         query.field = query.scope == BY_FIELD ? grouping : TEXT_NONE;
         query.reader = figure_reader_of(&p->principal);
+        l->subset = subset;
         if (!figure_access_check(l, &query, subset) ||
-            !store_answered(p->q, p->session, figure_cases_select(l, &query, subset)))
+            !store_answered(p->q, p->session, figure_cases_select(l, &query, subset)) ||
+            !store_answered(p->q, p->session, listed_figure_compute(l, &query)))
                 return false;
         /* figure_cases_select() has already applied team, unit and period by the report's rules, so remove those filters.
          * Lists of comments or of a topic still need the period to select responses. */

@@ -92,7 +92,10 @@ int list_row_load(const PageView *p, const CaseHit *hit, Arena *arena, ListRow *
         row.comment = row.is_full ? response_text(&row.response, FIELD_COMMENT) : TEXT_NONE;
         row.unit = c->unit.data ? c->unit : c->measure.unit;
         row.submitted_at = hit->response > 0 ? row.response.submitted : c->submitted_at;
-        row.counted = (Real){ hit->counted, fabs(hit->counted) > 0 && principal_sees_value(&p->principal, c) };
+        const bool is_amount = hit->counted_of == 0 && fabs(hit->counted) > 0;
+        row.counted = (Real){ hit->counted, is_amount && principal_sees_value(&p->principal, c) };
+        row.share_part = llround(hit->counted);
+        row.share_of = hit->counted_of;
         status_and_outcome_set(p, &row);
         r = row.is_masked ? comment_mask(p, arena, &row) : 0;
         if (r < 0)

@@ -50,6 +50,7 @@ static int amounts_write(const PageView *p, ListRow *row)
 {
         Case *c = &row->c;
         json_field_text(&p->q->json, "counted", page_money_rounded(p, row->counted));
+        json_members(&p->q->json, J_INTEGER("share_part", row->share_part), J_INTEGER("share_of", row->share_of));
         if (row->counted.is_known || !row->is_full) {
                 /* Write null, or the template would use the value of the enclosing case page. */
                 json_field_text(&p->q->json, "case_value", TEXT_NONE);

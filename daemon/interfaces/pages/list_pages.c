@@ -5,6 +5,7 @@
 #include "commands/reassign.h"
 #include "config/taxonomy.h"
 #include "report/summary.h"
+#include "stats/figure_labels.h"
 #include "text/grapheme.h"
 #include "text/sink.h"
 #include "visit.h"
@@ -89,7 +90,7 @@ static Text value_label(const Listing *l, FilterId id, Text value)
         Subset subset;
         Text grouping;
         if (id == FILTER_FIGURE && subset_parse(value, &subset))
-                return translated(l, subset_title(subset));
+                return subset_label(subset, l->view.eyes.language, l->view.q->arena);
         if (id == FILTER_FIGURE && text_is(value, FIGURE_OF_COMMENTS))
                 return translated(l, PHRASE("Comments"));
         if (id == FILTER_GROUP && text_split(&value, '=', &grouping))
@@ -283,6 +284,22 @@ static void metric_count_write_if_above_cases(const Listing *l)
                 json_field_integer(&l->view.q->json, key, (int64_t)deadlines);
 }
 
+/* Writes the report's figure that the list explains, under the same label. */
+static void listed_figure_write(const Listing *l)
+{
+        JsonWriter *w = &l->view.q->json;
+        Arena *arena = l->view.q->arena;
+        const Notation notation = { l->view.eyes.language, l->view.config->reports.currency };
+        if (!l->values[FILTER_FIGURE].data || l->subset >= SUBSET_CASES)
+                return;
+        json_field_text(w, "figure_label", subset_label(l->subset, notation.language, arena));
+        if (!l->figures)
+                return;
+        json_field_text(w, "figure_basis", figure_basis(l->figures, (FigureId)l->subset, &notation, arena));
+        json_key(w, "listed_figure");
+        figure_write(w, l->figures, (FigureId)l->subset, &notation);
+}
+
 /* Writes the selection for "Reassign all". It lists each case with its sequence number, so that the button never
  * moves a case that arrived or changed after the page was shown. */
 static int reassign_all_selection_write(const Listing *l)
@@ -329,6 +346,7 @@ int cases_page(const PageView *p)
         if (!listing_init_from_url(p, false, &l) || !listing_run_and_write_open(&l))
                 return filter_error_page_write(&l);
         metric_count_write_if_above_cases(&l);
+        listed_figure_write(&l);
         int r = bulk_result_write(p);
         if (r < 0)
                 return r;

@@ -72,6 +72,18 @@ Text subset_label(Subset subset, const Language *language, Arena *arena)
         return subset >= SUBSET_WAITING ? phrase_with(arena, language, PHRASE("%title% (now)"), { "title", title }) : title;
 }
 
+Text share_part_label(FigureId id, const Language *language, Arena *arena)
+{
+        return phrase_with(arena, language, PHRASE("%title%: count"), { "title", subset_label((Subset)id, language, arena) });
+}
+
+Text share_sample_label(FigureId id, const Language *language, Arena *arena)
+{
+        const bool counts_deadlines = id == FIGURE_IN_TIME || id == FIGURE_IN_TIME_OWN;
+        return phrase_with(arena, language, counts_deadlines ? PHRASE("%title%: all deadlines") : PHRASE("%title%: out of"),
+                           { "title", subset_label((Subset)id, language, arena) });
+}
+
 void figure_labels_write(JsonWriter *w, const Language *language)
 {
         CLEANUP(arena_freep) Arena *words = arena_new(4096);
@@ -101,12 +113,6 @@ static void count_column_write(const ColumnWriter *c, Subset subset, const char 
         column_write(c, subset_label(subset, c->language, c->words), text_from(member), "whole");
 }
 
-static const char *sample_heading(FigureId id)
-{
-        const bool counts_deadlines = id == FIGURE_IN_TIME || id == FIGURE_IN_TIME_OWN;
-        return counts_deadlines ? PHRASE("%title%: all deadlines") : PHRASE("%title%: out of");
-}
-
 /* A share is followed by the two counts behind it. */
 static void figure_columns_of(const ColumnWriter *c, FigureId id)
 {
@@ -119,9 +125,9 @@ static void figure_columns_of(const ColumnWriter *c, FigureId id)
         column_write(c, label, arena_textf(c->words, "%s.value", kind->key), FORMATS[kind->quantity]);
         if (kind->quantity != QUANTITY_SHARE)
                 return;
-        column_write(c, phrase_with(c->words, c->language, PHRASE("%title%: count"), { "title", label }),
+        column_write(c, share_part_label(id, c->language, c->words),
                      arena_textf(c->words, "%s.part", kind->key), "whole");
-        column_write(c, phrase_with(c->words, c->language, sample_heading(id), { "title", label }),
+        column_write(c, share_sample_label(id, c->language, c->words),
                      arena_textf(c->words, "%s.n", kind->key), "whole");
 }
 

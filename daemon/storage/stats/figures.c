@@ -973,7 +973,24 @@ typedef struct SubsetScan {
         Counting *k;
         Subset subset;
         JsonWriter numbers;
+        Arena *part_arena; /* gets `parts` instead of `numbers`, unless it is NULL */
+        CaseAmount *parts;
+        size_t part_count, part_capacity;
 } SubsetScan;
+
+/* A case's deadlines and attempts are visited one after the other. */
+static void share_part_add(SubsetScan *scan, const Fact *f, FactPart parts)
+{
+        double values[FIGURE_MAX];
+        fact_values(f, parts, scan->k->query->now, values);
+        if (scan->part_count == 0 || scan->parts[scan->part_count - 1].number != f->number) {
+                scan->parts = arena_grow(scan->part_arena, scan->parts, scan->part_count, &scan->part_capacity,
+                                         sizeof(CaseAmount));
+                scan->parts[scan->part_count++] = (CaseAmount){ f->number };
+        }
+        scan->parts[scan->part_count - 1].amount += values[scan->subset];
+        scan->parts[scan->part_count - 1].of++;
+}
 
 static int part_select(const Fact *fact, FactPart parts, void *userdata)
 {
@@ -981,8 +998,12 @@ static int part_select(const Fact *fact, FactPart parts, void *userdata)
         const FigureQuery *q = scan->k->query;
         Fact f = *fact;
         f.rep = scan->subset >= SUBSET_WAITING ? f.owner : f.rep;
-        if ((parts & subset_part(scan->subset)) && is_under(scan->k, &q->under, f.rep) && case_name(scan->k, &f) &&
-            fact_is_in(&f, parts, scan->subset, q->now))
+        if (!(parts & subset_part(scan->subset)) || !is_under(scan->k, &q->under, f.rep) || !case_name(scan->k, &f) ||
+            !fact_is_in(&f, parts, scan->subset, q->now))
+                return 0;
+        if (scan->part_arena)
+                share_part_add(scan, &f, parts);
+        else
                 json_put_integer(&scan->numbers, f.number);
         return 0;
 }
@@ -1008,6 +1029,17 @@ int figures_cases(Store *store, const Config *config, const FigureQuery *query, 
         json_close(&scan.numbers, ']');
         *ret = buffer_text(&b);
         return MIN_OF(r, 0);
+}
+
+int figures_share_parts(Store *store, const Config *config, const FigureQuery *query, FigureId id, Arena *arena,
+                        CaseAmount **ret)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(2 * sizeof(Counting));
+        CLEANUP(arena_freep) Arena *parsed = arena_new(8192);
+        SubsetScan scan = { counting_new(config, query, scratch, parsed), (Subset)id, .part_arena = arena };
+        const int r = facts_walk(store, query, fact_select, &scan);
+        *ret = scan.parts;
+        return r < 0 ? r : (int)scan.part_count;
 }
 
 int figures_amounts(Store *store, const Config *config, const FigureQuery *query, FigureId id, Arena *arena,

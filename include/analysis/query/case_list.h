@@ -57,7 +57,8 @@ typedef struct CaseHit {
         int64_t number;
         int64_t response; /* In a list of comments, the row number of the response. */
         const Case *c;    /* The loaded case; NULL in a list without a limit, which may be very long. */
-        double counted;   /* In the list behind a sum of money, the case's contribution to the sum; otherwise 0. */
+        double counted;   /* In the list behind a sum of money or a share, the case's contribution; otherwise 0. */
+        int64_t counted_of; /* Behind a share, its contribution to the denominator; otherwise 0. */
         int64_t rank;     /* The sort key. This and the following members are internal to the search. */
         uint8_t level;    /* The reader's AccessLevel for the case. */
         bool is_match;

@@ -46,8 +46,10 @@ typedef struct Listing {
         Text values[FILTER_MAX]; /* Each filter's value; absent if the filter is not used. */
         CaseQuery query;
         CaseResults results;
-        CaseAmount *amounts; /* Each case's share of a reported sum of money, sorted by case number. */
+        CaseAmount *amounts; /* What each case adds to a reported sum of money or share, sorted by case number. */
         size_t amount_count;
+        Subset subset;         /* what the filter "figure" selects */
+        const Figures *figures; /* The listed cases' figures; NULL unless the list is exactly that behind a figure. */
         bool shows_case, shows_open_case; /* Whether the written page has any case, and any unclosed case. */
         bool is_period_reversed;
 } Listing;
@@ -71,6 +73,7 @@ typedef struct ListRow {
         Text customer, account, comment, status, outcome, unit;
         WallTime submitted_at;
         Real counted; /* The amount that the case adds to a reported sum; unknown if zero or hidden. */
+        int64_t share_part, share_of; /* What the case adds to a reported share; share_of is 0 in other lists. */
 } ListRow;
 
 /* Loads the row for a query hit. Returns -ENOENT if the case no longer exists or the user may no longer see it. */
@@ -81,7 +84,7 @@ TextList list_row_topics(const PageView *p, ListRow *row, Arena *arena);
 /* The state of a CSV export (list_export.c). An export selects its rows once and then reads them in short
  * transactions, so that other readers do not have to wait for it. */
 typedef struct ListExport {
-        bool lists_comments, has_amounts;
+        bool lists_comments, has_amounts, has_shares;
         bool has_counted_cases; /* A copy of Principal.has_counted_cases. */
         const CaseHit *hits; /* The selected rows, in the arena of the request that began the export. */
         size_t count, written;

@@ -11,6 +11,9 @@ bool figure_is_off(const Config *config, const Figures *all, FigureId id);
 
 /* Returns the label with a capital letter. Counts that ignore the period are marked "(now)". */
 Text subset_label(Subset subset, const Language *language, Arena *arena);
+/* These name the numerator and the denominator of a share, for the columns of an export. */
+Text share_part_label(FigureId id, const Language *language, Arena *arena);
+Text share_sample_label(FigureId id, const Language *language, Arena *arena);
 /* Writes the JSON member "labels", which has each figure's and count's label under its key. */
 void figure_labels_write(JsonWriter *w, const Language *language);
 

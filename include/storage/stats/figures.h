@@ -179,12 +179,17 @@ int figures_cases(Store *store, const Config *config, const FigureQuery *query, 
 
 typedef struct CaseAmount {
         int64_t number;
-        double amount; /* never 0 */
+        double amount; /* Of a sum of money, never 0. Of a share, the case's part of the numerator. */
+        int64_t of;    /* Only of a share: the case's part of the denominator. */
 } CaseAmount;
 
 /* Lists the cases that add to a sum of money, in no order. Returns their count. */
 int figures_amounts(Store *store, const Config *config, const FigureQuery *query, FigureId id, Arena *arena,
                     CaseAmount **ret) MUST_CHECK;
+
+/* Lists what each case adds to a share, in no order. Returns their count. */
+int figures_share_parts(Store *store, const Config *config, const FigureQuery *query, FigureId id, Arena *arena,
+                        CaseAmount **ret) MUST_CHECK;
 
 /* Returns the same query for an earlier period, whose cases get no more time to be contacted and closed than those
  * of `query` have had. Otherwise each week would look worse than the one before. `query` must have a zone and an
