@@ -123,15 +123,15 @@ static bool has_several_managers(const ReportRequest *request)
         return false;
 }
 
-/* A page starts with the widest grouping that has something to compare. Scripts get units whenever there are any. */
+/* A page starts with the widest grouping that has something to compare. Scripts always get the same one. */
 static Grouping default_grouping(const Request *q, const ReportRequest *request, const FigureQuery *query)
 {
-        size_t units;
-        (void)units_under(request->config, &request->under, request->now, request->arena, &units);
         if (q->interface != INTERFACE_PAGE)
-                return units > 0 ? BY_UNIT : BY_MANAGER;
+                return BY_UNIT;
         if (query->scope == BY_UNIT)
                 return BY_REP;
+        size_t units;
+        (void)units_under(request->config, &request->under, request->now, request->arena, &units);
         if (units > 1)
                 return BY_UNIT;
         return has_several_managers(request) ? BY_MANAGER : BY_REP;

@@ -367,8 +367,8 @@ static const char REPORT[] =
         "{?groups}{?by=rep}" GROUP_TABLE("in_time_own", "working_wait", "recovery") "{;}" GROUP_TABLE("in_time", "wait", "recovery") "{/}"
         "{?all.cost.n|all.lost_in_period.n}{?has_kept}" GROUP_TABLE("kept", "at_risk", "lost_in_period")
         "{;}" GROUP_TABLE("cost", "at_risk", "lost_in_period") "{/}{/}{/}"
-        "{?all.unresolved|all.answered.n}\nResolutions\n{<person=17}{by}{/}   overdue   median time{?all.answered.n}     confirmed    reply rate said no{/}\n"
-        "{*groups}" GROUP_NAME "{unresolved:>10}" CELL("resolution")
+        "{?all.unresolved|all.answered.n}\nResolutions\n{<person=17}{by}{/} overdue now   median time{?all.answered.n}     confirmed    reply rate said no{/}\n"
+        "{*groups}" GROUP_NAME "{unresolved:>12}" CELL("resolution")
         "{?all.answered.n}" CELL("recovery_confirmed") CELL("answered") "{noes:>8}{/}\n{/}{/}"
         "{?all.sampled}\nStaff recorded {all.claimed:+contact}, and we asked customers to verify {all.sampled}.\n{<person=17}{by}{/}claimed  asked  answered     confirmed\n"
         "{*groups}" GROUP_NAME "{claimed:>7}{sampled:>7}{confirmed.n:>10}" CELL("confirmed") "\n{/}{/}"

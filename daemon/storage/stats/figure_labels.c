@@ -51,7 +51,7 @@ static bool feature_is_used(const Config *config, const Figures *all, ReportFeat
         case FEATURE_RESOLUTION_DEADLINE:
                 return has_resolution_deadline(config) || of[FIGURE_RESOLVED_IN_TIME].moments.n + all->unresolved > 0;
         case FEATURE_CLOSING_QUESTION:
-                return asks_customers || of[FIGURE_ANSWERED].moments.n + of[FIGURE_NOT_ASKED].moments.n > 0;
+                return asks_customers || of[FIGURE_ANSWERED].moments.n > 0;
         case FEATURE_ALWAYS:
                 break;
         }

@@ -348,8 +348,10 @@ static void group_hide(const Counting *k, Grouping by, Figures *group)
         group->of[FIGURE_LOST_EARLIER].is_enough = is_total || group->cases >= plan->at_least;
         outcomes_hide(group);
         const bool has_amounts = k->all.of[FIGURE_COST].moments.n + k->all.of[FIGURE_LOST_IN_PERIOD].moments.n > 0;
-        for (FigureId id = 0; id < FIGURE_MAX && has_amounts && !group->has_unreadable; id++)
-                group->of[id].is_enough |= FIGURE_KINDS[id].quantity == QUANTITY_MONEY;
+        for (FigureId id = 0; id < FIGURE_MAX && has_amounts && !group->has_unreadable; id++) {
+                const bool lacks_replies = id == FIGURE_KEPT_CONFIRMED && k->all.of[id].moments.n == 0;
+                group->of[id].is_enough |= FIGURE_KINDS[id].quantity == QUANTITY_MONEY && !lacks_replies;
+        }
 }
 
 /* The period's losses would reveal a hidden loss in its own cases. A total without such a loss reveals nothing. */
