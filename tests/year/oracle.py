@@ -37,7 +37,7 @@ def mean(x: pd.Series) -> Json:
 
 
 def total(x: pd.Series) -> Json:
-    return estimate(len(x), x.sum(), *(max(0, len(x) * mean(x)[end]) for end in ("low", "high")))
+    return estimate(len(x), x.sum())
 
 
 def median(seconds: pd.Series, has_ended: pd.Series) -> Json:
@@ -66,6 +66,7 @@ class Views:
         # Nobody is erased in this year, and all customer IDs are in lower case.
         self.facts["holder"] = self.facts.account_key.fillna(self.facts.number.map(cases)).fillna(-self.facts.number).astype(str)
         self.followed["holder"] = self.followed.case_number.map(self.facts.set_index("number").holder)
+        self.reads_all = True       # The reader may read every case, as the administrator does.
         self.now, self.at_least, self.zone = now * 10 ** 6, at_least, zone
         self.today = pd.Timestamp(now, unit="s", tz=zone).tz_localize(None).normalize()
         for f in self.facts, deadlines:
@@ -107,13 +108,14 @@ class Views:
         withheld = ("kept", "lost", "cost") if 0 < len(self.samples(f)["recovery"][1]) < self.at_least else ()
         return {"cases": f.is_case.sum(), "excused": f.waived_at_us.count(), "delayed": f.is_delayed.sum(),
                 "claimed": reached.sum(), "sampled": f.sampled_at_us[reached].count(),
-                **{key: how(x) if len(x) >= self.least(key) and key not in withheld else estimate(len(x)) for key, (how, x) in self.samples(f).items()}}
+                **{key: how(x) if (len(x) >= self.least(key) and key not in withheld) or (how is total and self.reads_all) else estimate(len(x))
+                   for key, (how, x) in self.samples(f).items()}}
 
     def groups(self, f: pd.DataFrame, by: str) -> list[Json]:
         groups = [{"name": None if name == "~" else name, **self.figures(rows)} for name, rows in f.groupby(f[by].fillna("~"))]
         for key, (how, _) in self.samples(f).items():
             shown = [each for each in groups if not np.isnan(each[key]["value"])]
-            if by == "rep" and how in (share, mean, total) and shown and sum(each[key]["n"] > 0 for each in groups) - len(shown) == 1:
+            if by == "rep" and not self.reads_all and how in (share, mean, total) and shown and sum(each[key]["n"] > 0 for each in groups) - len(shown) == 1:
                 second = min(shown, key=lambda each, key=key: each[key]["n"])
                 for hidden in (key, "kept", "lost", "cost") if key == "recovery" else (key,):
                     second[hidden] = estimate(second[hidden]["n"])

@@ -22,7 +22,7 @@ def at_risk(report: dict) -> dict:
     return {group["name"]: group["at_risk"]["value"] for group in report["groups"]}
 
 
-def test_a_report_by_account_counts_only_what_its_reader_may_open(env: Env) -> None:
+def test_a_report_by_account_names_only_what_its_reader_may_open(env: Env) -> None:
     company = with_values(env).start(
         complaint("Al", "ana", hours_ago=3, company=ACME, value=600), complaint("Bo", "ben", hours_ago=2, company=f" {ACME.upper()} ", value=800),
         complaint("Cy", "dan", hours_ago=1, company=ACME, value=900), complaint("Di", "dan", company="Secret Ltd", value=5000),
@@ -30,12 +30,13 @@ def test_a_report_by_account_counts_only_what_its_reader_may_open(env: Env) -> N
     whole = company.ctl("report", "--by", "account")
     assert list(at_risk(whole).items()) == [("Secret Ltd", 5000), (ACME, 900), (None, 70)] and whole["all"]["at_risk"]["value"] == 5970
     assert company.ctl("report", "--only", f"account={ACME.lower()}")["all"]["at_risk"]["value"] == 900
-    assert at_risk(company.ctl("report", "--by", "account", "--for", "joe")) == {ACME: 800, None: 70}
+    assert at_risk(company.ctl("report", "--by", "account", "--for", "joe")) == {ACME: 600, None: 70}, "two of its three cases"
     assert len({company.ctl("report", "--by", by, "--for", "joe")["all"]["at_risk"]["value"] for by in ("account", "unit")}) == 1
     assert company.ctl("report", "--only", "account=Secret Ltd", "--for", "joe")["all"]["cases"] == 0
-    assert [company.ctl("report", "--by", "account", "--for", who)["groups"] for who in ("rita", "otto")] == [[], []]
+    assert [at_risk(company.ctl("report", "--by", "account", "--for", who)) for who in ("rita", "otto")] == [{None: 5970}] * 2
     page = company.page("joe", "report", "by=account").text
-    assert "only include cases you have full" in page and "Söhne" in page and "Secret" not in page
+    assert "Söhne" in page and "Secret" not in page
+    assert "only include cases you have full" in company.page("rita", "report", "by=account").text
     assert [row["at_risk.value"] for row in csv.DictReader(company.output("report", "--by", "account", "--csv").splitlines())] == ["5000", "900", "70"]
 
     company.ctl("contact", 1, "--by", "ana")
@@ -68,7 +69,7 @@ def test_an_earlier_loss_is_named_and_linked(env: Env) -> None:
     form = " ".join(company.page("ana", "cases").follow("Al").text.split())
     assert "Annual revenue (if not the full €46,170)" in form and "not the value of a refund" in form
     company.ctl("close", number, "--by", "ana", "--outcome", "lost")
-    assert "Revenue lost€46,200 Of that, from earlier cases: €46,200" in " ".join(company.page("rita", "report").text.split())
+    assert "Revenue lost€46,170 Of that, from earlier cases: €46,170" in " ".join(company.page("rita", "report").text.split())
     assert company.page("ines", "cases", "period=30-days&figure=lost_earlier").customers() == ["Al"]
     assert {group["name"]: group["lost_earlier"]["value"] for group in company.ctl("report", "--by", "account")["groups"]} == {ACME: 46170, "Other": 0}
 

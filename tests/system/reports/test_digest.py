@@ -78,9 +78,9 @@ def test_mail_page_and_report_agree_and_only_a_button_rates(env: Env) -> None:
     for name, count in ("Revenue kept", 4), ("Revenue lost", 2), ("View cases", 6), ("Read comments", 6):
         assert Page(tapped).follow(name).total == count
     assert story in text and "Ana Lima contacted the customer." in fetched(story) and KEPT in fetched(figures)
-    by_rep = html.unescape(re.findall(r'href="([^"]+by=rep)[#"]', fetched(figures))[0])
-    assert by_rep.startswith("?period=digest") and shown["from"] in fetched(figures.partition("?")[0] + by_rep), "the same days, by rep"
-    assert KEPT in fetched(figures.partition("?")[0] + by_rep)
+    by_month = html.unescape(re.findall(r'href="([^"]+by=month)[#"]', fetched(figures))[0])
+    assert by_month.startswith("?period=digest") and shown["from"] in fetched(figures.partition("?")[0] + by_month), "the same days, by month"
+    assert KEPT in fetched(figures.partition("?")[0] + by_month)
     assert KEPT in fetched(figures + "&until=2020-01-01&from=2020-01-01"), "the days of a digest are fixed"
     bens = re.findall(r"/digest/([-\w]+)", mails()["ben"].get_body(("plain",)).get_content())[0]
     assert fetched(re.sub(r"(?<=/story/)[-\w]+", bens, story)) == fetched(story.partition("?")[0] + "?1") == "404"

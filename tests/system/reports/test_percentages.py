@@ -65,7 +65,7 @@ def test_the_report_groups_its_figures_and_its_tables_fit_a_phone(env: Env) -> N
     company.start()
     report, results = company.page("ines", "report"), company.page("rep0", "rep")
     assert re.search(r"Contact Waiting for a call.*Missed deadlines.* Resolution .*Time to resolve.*Resolved on time", report.text)
-    assert re.search(r"By month.*Deadlines met.*more deadlines than cases", results.text)
+    assert re.search(r"By month.*On time, excluding system delays.*more deadlines than cases", results.text)
     pages = [report, results, company.page("hal", "report", "by=rep"), company.page("rep1", "rep"), company.page("pam", "report", "page=scores"),
              company.page("pam", "report", "page=pilot"), digest_of(company, "hal")[2]]
     urls = [page.url for page in pages]

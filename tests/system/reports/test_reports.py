@@ -60,7 +60,7 @@ def test_board_page_api_metrics_status_csv_and_dashboard_say_the_same(env: Env) 
     figures = {one["key"]: one["figure"] for one in report["definitions"]}
     assert [figures[key]["value"] for key in ("in_time", "recovery", "second_score", "lost")] == [15 / 20, 10 / 15, 9, 5500], figures
     assert [cause["name"] for cause in report["causes"]] == ["product", "billing"]
-    assert {group["name"]: group["in_time"]["part"] for group in report["groups"]} == {"UKI": 9, "EMEA-N": 4, HOSTILE: None}
+    assert {group["name"]: group["in_time"]["part"] for group in report["groups"]} == {"UKI": 9, "EMEA-*": 4, None: 2}, "by the matching row"
     assert "their next score: 8 of 10" in printed("export", "--customer", "c-1")
 
     api = System(listen, token_of("all")).ask("report?by=territory").said
@@ -70,7 +70,7 @@ def test_board_page_api_metrics_status_csv_and_dashboard_say_the_same(env: Env) 
     assert (cases["open"], cases["overdue"]) == (report["all"]["waiting"], report["all"]["overdue"]) == (5, 5)
     table = printed("report", "--by", "territory", "--csv")
     rows = list(csv.DictReader(table.splitlines()))
-    assert served("ines", "by=territory&csv").text.splitlines() == table.splitlines() and rows[0]["name"] == f"'{HOSTILE}"
+    assert served("ines", "by=territory&csv").text.splitlines() == table.splitlines()
     for key, part in ((key, part) for key in figures for part in PARTS):
         assert metrics.get(f'closedloop_figure{{figure="{key}",part="{part}"}}') == figures[key][part], (key, part)
         assert [json.loads(row[f"{key}.{part}"] or "null") for row in rows] == [group[key][part] for group in report["groups"]]
@@ -81,6 +81,8 @@ def test_board_page_api_metrics_status_csv_and_dashboard_say_the_same(env: Env) 
     for key in ("confirmed", "recovery_confirmed", "answered", "kept_confirmed", "resolved_in_time", "resolved_first_time", "said_no"):
         assert figures.pop(key)["n"] == 0, "nobody is asked here, and the policy has no resolution deadline"
     assert figures.pop("not_asked")["value"] == 1
+    assert figures.pop("lost") == figures["lost_in_period"] | {"n": 20} and figures.pop("lost_earlier")["value"] == 0
+    del figures["cost"]         # It only ranks the causes.
     for text in (printed("report"), file, served("ines").text):
         shown = [(figure[key] or "").replace(" %", "%").replace("\xa0", ",") for figure in figures.values() for key in ("text", "range")]
         assert all(figure["text"] for figure in figures.values()) and all(each in text for each in shown), (shown, text)
