@@ -113,7 +113,7 @@ static int results_write(const PageView *p, const SheetReader *reader, const Cas
                                     .under = reader->under,
                                     .with_all_waiting = true,
                                     .skips_revenue = !p->q->is_download,
-                                    .by = { p->q->is_download ? BY_TERRITORY : BY_NOTHING, BY_UNIT },
+                                    .by = { BY_TERRITORY, BY_UNIT },
                                     .reader = figure_reader_of(&p->principal) };
         if (r >= 0)
                 r = figures_make(session_store(p->session), p->config, &query, p->q->arena, &table);

@@ -178,7 +178,7 @@ def test_a_rep_has_a_page_for_them_and_their_managers(env: Env) -> None:
         assert page.follow("5 cases").total == 5
     figure = company.ctl("report", "--only", "rep=ana")["all"]["in_time_own"]
     assert figure["text"] is None and f"{figure['n']} of {figure['n']}" in own.text and figure["n"] == 4, "few cases are shown as counts"
-    assert "<svg" not in own.body and sum(map(int, re.findall(r'"Deadlines met"><bdi>(\d) of \d<', own.body))) == 4
+    assert "<svg" not in own.body and sum(map(int, re.findall(r'"On time, excluding system delays"><bdi>(\d) of \d<', own.body))) == 4
     earlier = own.submit(("from", day(-60)), until=day(-30))
     assert "· 0 cases" in earlier.text and "Note 1" not in earlier.text
     assert [own.submit(("from", first), until=day(0)).status for first in ("soon", day(1))] == [400, 400]
