@@ -81,7 +81,7 @@ def test_board_page_api_metrics_status_csv_and_dashboard_say_the_same(env: Env) 
     for key in ("confirmed", "recovery_confirmed", "answered", "kept_confirmed", "resolved_in_time", "resolved_first_time", "said_no"):
         assert figures.pop(key)["n"] == 0, "nobody is asked here, and the policy has no resolution deadline"
     assert figures.pop("not_asked")["value"] == 1
-    assert figures.pop("lost") == figures["lost_in_period"] | {"n": 20} and figures.pop("lost_earlier")["value"] == 0
+    assert figures.pop("lost") == figures["lost_in_period"] | {"n": 15} and figures.pop("lost_earlier")["value"] == 0
     del figures["cost"]         # It only ranks the causes.
     for text in (printed("report"), file, served("ines").text):
         shown = [(figure[key] or "").replace(" %", "%").replace("\xa0", ",") for figure in figures.values() for key in ("text", "range")]
