@@ -4,15 +4,15 @@
 
 #include "case/measure.h"
 #include "classify/classify.h"
+#include "math/field_score.h"
 #include "math/tally.h"
 #include "rules/expr.h"
 #include "rules/guest.h"
+#include "values/account_name.h"
 #include "values/customer_id.h"
 
 enum {
         CELLS_MAX = 4096,
-        /* An entry holds a score as a fraction with this denominator, which is exact for scales of up to 13 points. */
-        SCORE_STEPS = 55440,
         ALL_KINDS = (1 << SCORE_KIND_MAX) - 1,
 };
 
@@ -30,7 +30,7 @@ struct ScoreCounter {
         Arena *memory; /* holds the cells and the versions */
         CellEntry *buckets[CELLS_MAX], *newest;
         size_t count;
-        ScoreList passed; /* Scores that go to the writer one by one. Only the list's `versions` are used. */
+        ScoreList passed; /* Scores that go to the writer one by one. Its `items` are not used. */
         RecentIds *recent;
 };
 
@@ -79,6 +79,24 @@ static Text counted_territory(const Config *config, Response *r, WallTime now)
         if (config->roster.territory_count == 0 && !response_names_customer(r))
                 return TEXT_NONE;
         return roster_retained_territory(&config->roster, retainable_field_text(r, FIELD_TERRITORY), now, now);
+}
+
+/* Returns the values by which the response's scores are counted. An anonymous response has none, because a rare value
+ * could identify its author. */
+static Text counted_field_values(const Config *config, Response *r, Arena *arena)
+{
+        const FieldTable *fields = &config->fields;
+        if (fields->score_fields == 0 || r->source->is_confidential || response_is_anonymous(r))
+                return TEXT_NONE;
+        Buffer values = buffer_in(arena);
+        for (FieldId field = 0; field < fields->count; field++) {
+                if (!(fields->score_fields >> field & 1))
+                        continue;
+                const Text value = account_name_tidy(retainable_field_text(r, field), r->arena);
+                if (value.data)
+                        field_values_put(&values, fields->fields[field].name, value);
+        }
+        return values.len > 0 ? buffer_text(&values) : TEXT_NONE;
 }
 
 static void names_copy(ScoreCell *cell, Arena *arena)
@@ -154,6 +172,7 @@ static void score_version_record(ScoreCounter *counter, const Config *config, Re
         ScoreVersion version = {
                 .id = arena_text(counter->memory, r->id),
                 .cell = cell_make(config, r, response_day(config, r, now), now, counter->memory),
+                .field_values = arena_text(counter->memory, counted_field_values(config, r, r->arena)),
                 .record_at = wall_earlier(r->place.record_time, now),
                 .is_complete = is_complete == TRUTH_TRUE,
                 .is_partial = is_complete == TRUTH_FALSE,
@@ -214,11 +233,6 @@ typedef struct RecordCount {
         RecentEntry entry; /* a copy */
         bool is_known;     /* The entry existed. */
 } RecordCount;
-
-static uint16_t score_steps(double fraction)
-{
-        return (uint16_t)(fraction * SCORE_STEPS + 0.5);
-}
 
 /* Returns 1 << ScoreKind for each of the record's scores that differs from the counted one. */
 static unsigned changed_kinds(const RecordCount *x)
@@ -316,6 +330,49 @@ static void scores_count(RecordCount *x, unsigned kinds, ScoreCounts *counts)
         entry->key |= kinds;
 }
 
+static PackedScores entry_scores_pack(const RecentEntry *entry, unsigned kinds)
+{
+        PackedScores scores = 0;
+        for (ScoreKind kind = 0; kind < SCORE_KIND_MAX; kind++)
+                if (kinds >> kind & 1)
+                        scores |= packed_score(kind, entry->scores[kind]);
+        return scores;
+}
+
+/* Adds or removes the whole response in the counts by field. */
+static void entry_count_by_field(ScoreCounter *counter, const RecentEntry *entry, const CellEntry *cell, Text values,
+                                 int times)
+{
+        const unsigned kinds = recent_entry_parts(entry) & ALL_KINDS;
+        if (values.data && kinds != 0)
+                field_scores_add(&counter->passed, &cell->cell, values,
+                                 PACKED_RESPONSE | entry_scores_pack(entry, kinds), times, counter->memory);
+}
+
+/* Counts the added and changed scores in the cell and under the record's field values. The entry's hash shows whether
+ * the earlier scores are counted in the same place. Only then are they subtracted, so that no count becomes negative. */
+static void cell_count(ScoreCounter *counter, CellEntry *cell, Text values, RecordCount *x, unsigned changed)
+{
+        RecentEntry *entry = &x->entry;
+        const unsigned counted = recent_entry_parts(entry) & ALL_KINDS, added = x->scores.kinds & ~counted;
+        const uint32_t hash = values.data ? (uint32_t)hash_with(cell->names_hash, values) | 1 : cell->names_hash;
+        const bool had_no_values = entry->cell == cell->names_hash;
+        if (counted != 0 && entry->cell != hash && !had_no_values) {
+                scores_count(x, added, &cell->cell.counts);
+                if (added == 0)
+                        return;
+                field_scores_add(&counter->passed, &cell->cell, values, entry_scores_pack(entry, added), 1,
+                                 counter->memory);
+                entry->cell = 0; /* The scores are now in two places. */
+                return;
+        }
+        if (!had_no_values)
+                entry_count_by_field(counter, entry, cell, values, -1);
+        scores_count(x, added | changed, &cell->cell.counts);
+        entry_count_by_field(counter, entry, cell, values, 1);
+        entry->cell = entry->day == cell->cell.day ? hash : 0;
+}
+
 /* Counts the scores that the response did not have yet, and moves those that have changed. */
 static void record_count(ScoreCounter *counter, const Config *config, RecordCount *x, WallTime now)
 {
@@ -333,14 +390,10 @@ static void record_count(ScoreCounter *counter, const Config *config, RecordCoun
 
         const int64_t day = entry->cell != 0 ? entry->day : response_day(config, r, now);
         CellEntry *cell = cell_find_or_add(counter, config, r, x->of_source, day, now);
-        if (counted == 0) {
+        if (counted == 0)
                 entry->day = (uint16_t)day;
-                entry->cell = entry->day == day ? cell->names_hash : 0;
-        }
-        const bool is_same_cell = entry->cell == cell->names_hash;
-        scores_count(x, is_same_cell ? added | changed : added, &cell->cell.counts);
-        if (added != 0 && !is_same_cell)
-                entry->cell = 0; /* The scores are now in two cells. */
+        const Text values = counted_field_values(config, r, r->arena);
+        cell_count(counter, cell, values.data ? arena_text(counter->memory, values) : TEXT_NONE, x, changed);
 
         if (is_newest) {
                 entry->submitted = x->submitted;
@@ -429,7 +482,9 @@ bool score_counter_note_tallied(ScoreCounter *counter, Response *r, WallTime now
 
 bool score_counter_is_full(const ScoreCounter *counter)
 {
-        return counter->count + counter->passed.version_count >= CELLS_MAX || recent_ids_is_full(counter->recent);
+        const ScoreList *passed = &counter->passed;
+        return counter->count + passed->version_count + passed->by_field_count >= CELLS_MAX ||
+               recent_ids_is_full(counter->recent);
 }
 
 static void cells_clear(ScoreCounter *counter)
@@ -466,8 +521,11 @@ void score_counter_move(ScoreCounter *counter, ScoreList *to, Arena *arena)
                 ScoreVersion *version = version_append(to, arena);
                 *version = counter->passed.versions[i];
                 version->id = arena_text(arena, version->id);
+                version->field_values = arena_text(arena, version->field_values);
                 names_copy(&version->cell, arena);
         }
+        field_scores_combine(&counter->passed);
+        field_scores_copy(&counter->passed, to, arena);
         recent_ids_move(counter->recent, to, arena);
         cells_clear(counter);
 }

@@ -41,6 +41,18 @@ void score_counts_add(ScoreCounts *to, const ScoreCounts *more)
         }
 }
 
+void score_counts_subtract(ScoreCounts *from, const ScoreCounts *part)
+{
+        from->responses -= MIN_OF(from->responses, part->responses);
+        for (ScoreKind kind = 0; kind < SCORE_KIND_MAX; kind++) {
+                ScoreHistogram *h = &from->of[kind];
+                for (int i = 0; i < SCORE_BUCKETS; i++)
+                        h->buckets[i] -= MIN_OF(h->buckets[i], part->of[kind].buckets[i]);
+                h->sum = fmax(h->sum - part->of[kind].sum, 0);
+                h->squares = fmax(h->squares - part->of[kind].squares, 0);
+        }
+}
+
 int64_t score_count(const ScoreHistogram *h, int from_bucket, int until_bucket)
 {
         int64_t count = 0;

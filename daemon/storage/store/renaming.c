@@ -238,6 +238,7 @@ static int absences_rename(Renaming *x, Arena *arena)
         X(problem_log,  item,      "true",     "name, subject")                                 \
         X(digest,       reader,    "true",     "kind, end_day")                                 \
         X(score,        owner,     "true",     "day, source, unit, territory, department")      \
+        X(field_score,  owner,     "true",     "field, day, source, unit, value, scores")       \
         X(tally,        name,      "kind = " N_TALLY_OWNER, "kind, day")                        \
         X(signal,       name,      "kind = " N_TALLY_OWNER, "kind")
 #define OTHER_COLUMNS(X) \

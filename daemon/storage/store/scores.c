@@ -5,10 +5,19 @@ STATEMENT(SQL_SCORE_ADD, KEYED,
           "INSERT INTO score ({score}) VALUES ({score?}) "
           "ON CONFLICT (day, source, unit, owner, territory, department) DO UPDATE SET {score+}");
 
+STATEMENT(SQL_FIELD_SCORE_ADD, KEYED,
+          "INSERT INTO field_score ({field_score}) VALUES ({field_score?}) "
+          "ON CONFLICT (field, day, source, unit, owner, value, scores) DO UPDATE SET {field_score+}");
+
 int store_scores_add(Store *store, const ScoreList *more)
 {
         for (size_t i = 0; i < more->count; i++) {
                 const int r = statement_run(store->db, &SQL_SCORE_ADD, &more->items[i], NULL);
+                if (r < 0)
+                        return r;
+        }
+        for (size_t i = 0; i < more->by_field_count; i++) {
+                const int r = statement_run(store->db, &SQL_FIELD_SCORE_ADD, &more->by_field[i], NULL);
                 if (r < 0)
                         return r;
         }
@@ -20,6 +29,26 @@ STATEMENT(SQL_SCORES, SCAN, "SELECT {score} FROM score WHERE day >= ? AND day < 
 int store_scores(Store *store, int64_t from, int64_t until, RowVisit visit, void *userdata)
 {
         return rows_visit(store->db, &SQL_SCORES, VALUES(V_INTEGER(from), V_INTEGER(until)), visit, userdata);
+}
+
+#define SCORE_COLUMNS                                                                   \
+        { OF(FieldScore, day) }, { OF(FieldScore, value) }, { OF(FieldScore, scores) }, \
+        {                                                                               \
+                OF(FieldScore, times)                                                   \
+        }
+#define OF_FIELD_AND_DAYS " FROM field_score WHERE field = ? AND day >= ? AND day < ? AND times > 0 ORDER BY day"
+ROW_TYPE(VALUE_SCORE, "value_score", FieldScore, SCORE_COLUMNS);
+ROW_TYPE(CELL_VALUE_SCORE, "cell_value_score", FieldScore, SCORE_COLUMNS, { OF(FieldScore, source) },
+         { OF(FieldScore, unit) }, { OF(FieldScore, owner) });
+STATEMENT(SQL_VALUE_SCORES, SCAN, "SELECT {value_score}" OF_FIELD_AND_DAYS, .rows = &VALUE_SCORE, .is_binary = true);
+STATEMENT(SQL_CELL_VALUE_SCORES, SCAN, "SELECT {cell_value_score}" OF_FIELD_AND_DAYS, .rows = &CELL_VALUE_SCORE,
+          .is_binary = true);
+
+int store_field_scores(Store *store, Text field, int64_t from, int64_t until, bool with_cell, RowVisit visit,
+                       void *userdata)
+{
+        return rows_visit(store->db, with_cell ? &SQL_CELL_VALUE_SCORES : &SQL_VALUE_SCORES,
+                          VALUES(V_TEXT(field), V_INTEGER(from), V_INTEGER(until)), visit, userdata);
 }
 
 STATEMENT(SQL_SCORE_VERSION_FIND, KEYED, "SELECT {score_version} FROM score_version WHERE mark = ?",
@@ -34,7 +63,8 @@ int store_score_version_find(Store *store, Text mark, Arena *arena, ScoreVersion
 STATEMENT(SQL_SCORE_VERSION_SAVE, KEYED,
           "INSERT INTO score_version ({score_version}) VALUES ({score_version?}) ON CONFLICT (mark) DO UPDATE SET "
           "nps = excluded.nps, csat = excluded.csat, ces = excluded.ces, given_at = excluded.given_at, "
-          "record_at = excluded.record_at, edited_at = excluded.edited_at, is_complete = excluded.is_complete",
+          "record_at = excluded.record_at, edited_at = excluded.edited_at, is_complete = excluded.is_complete, "
+          "field_values = excluded.field_values",
           .row_key = { 0, 1 });
 
 int store_score_version_save(Store *store, const ScoreVersion *version)

@@ -25,7 +25,7 @@ enum {
 typedef struct RecentEntry {
         uint64_t key;                  /* The hash. Its lowest bits say which parts have been counted. */
         WallTime submitted, record_at; /* of the newest version */
-        uint32_t cell;                 /* A hash of the cell that counts the scores; 0 if they cannot be moved. */
+        uint32_t cell;                 /* A hash of the scores' cell and field values; 0 if they cannot be moved. */
         uint16_t day;                  /* that cell's day */
         uint16_t customer;             /* A few bits of a hash of the customer's ID; 0 if there is none. */
         uint16_t scores[SCORE_KIND_MAX];       /* as counted: see score_counter.c */

@@ -2,7 +2,8 @@
  * commits their offsets. A repeated or edited response is recognised only while its ID is among the last RECENT_IDS.
  * Satisfied and dissatisfied responses are treated alike, because checking only the stored ones would bias the scores.
  * An edited score moves within the cell that counted it. Only a hash of that cell is remembered, so the first score
- * stays if the response would now count for another owner, unit, territory or department.
+ * stays if the response would now count for another owner, unit, territory or department, or for another value of a
+ * field by which scores are counted (math/field_score.h).
  * The scores of sources with `updates` or polling are passed to the writer one by one instead: see cases/corrections.h.
  * Called:  from one thread. */
 #pragma once

@@ -44,6 +44,7 @@ typedef struct ScoreCell {
 typedef struct ScoreVersion {
         Text id;                     /* The response's ID; in the database, a keyed hash of it. */
         ScoreCell cell;              /* The key of the cell that counts the response; `counts` is zero. */
+        Text field_values;           /* The values under which it is counted: see math/field_score.h. */
         Real scores[SCORE_KIND_MAX]; /* Each score as a fraction of its scale, 0 to 1. */
         WallTime given_at;           /* The field `submitted`, if the record has it. */
         WallTime record_at;
@@ -52,9 +53,13 @@ typedef struct ScoreVersion {
         WallTime edited_at;           /* Stored versions only: when a score last changed; unset if never. */
 } ScoreVersion;
 
+typedef struct FieldScore FieldScore; /* see math/field_score.h */
+
 typedef struct ScoreList {
         ScoreCell *items;
         size_t count, capacity;
+        FieldScore *by_field; /* What the same responses change in the counts by field. */
+        size_t by_field_count, by_field_capacity;
         ScoreVersion *versions; /* Responses from sources with `updates`, in the order read. The cells do not count them. */
         size_t version_count, version_capacity;
         Text ids; /* The entries of the responses that were counted: see classify/recent_ids.h. */
@@ -72,6 +77,7 @@ int score_bucket(double fraction);
 void score_add_fraction(ScoreHistogram *h, double fraction, int times); /* times = -1 removes a score. */
 void score_add(ScoreHistogram *h, double value, double scale_min, double scale_max);
 void score_counts_add(ScoreCounts *to, const ScoreCounts *more);
+void score_counts_subtract(ScoreCounts *from, const ScoreCounts *part); /* No count falls below 0. */
 int64_t score_count(const ScoreHistogram *h, int from_bucket, int until_bucket); /* until_bucket is excluded. */
 
 Estimate score_nps(const ScoreHistogram *h);       /* Returns the Net Promoter Score, from -100 to 100. */

@@ -67,6 +67,7 @@ typedef struct FieldTable {
         const struct FieldLookup *lookups; /* see lookup.h */
         size_t lookup_count;
         uint64_t lookup_fields; /* bit n: a lookup fills field n */
+        uint64_t score_fields;  /* bit n: scores are counted by field n, in the sources that never erase it */
 } FieldTable;
 
 /* A name that the program itself understands; any other is known to rules and routes only. */

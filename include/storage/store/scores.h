@@ -2,7 +2,7 @@
  * Errors and conventions: store/connection.h. */
 #pragma once
 
-#include "math/score.h"
+#include "math/field_score.h"
 #include "store/connection.h"
 
 /* Adds to the stored histograms. Call it in the transaction that advances the offsets of these responses. */
@@ -12,6 +12,11 @@ int store_scores_add(Store *store, const ScoreList *more) MUST_CHECK;
  * returns. */
 int store_scores(Store *store, int64_t from, int64_t until, int (*visit)(const void *cell, void *userdata),
                  void *userdata) MUST_CHECK;
+
+/* Like store_scores(), but visits each FieldScore of one field that counts a response. `field` is not filled in.
+ * Without `with_cell`, neither are the source, unit and owner, which makes the scan faster. */
+int store_field_scores(Store *store, Text field, int64_t from, int64_t until, bool with_cell,
+                       int (*visit)(const void *row, void *userdata), void *userdata) MUST_CHECK;
 
 /* Loads the scores that were counted for an editable response, by the keyed hash of its ID. Returns -ENOENT if there
  * are none. */

@@ -70,6 +70,17 @@ static void score_version_apply(ScoreVersion *counted, const ScoreVersion *next,
         counted->is_complete |= next->is_complete;
 }
 
+static void field_scores_change(const ScoreVersion *version, int times, ScoreList *changes, Arena *arena)
+{
+        PackedScores scores = PACKED_RESPONSE;
+        if (!version->field_values.data)
+                return;
+        for (ScoreKind kind = 0; kind < SCORE_KIND_MAX; kind++)
+                if (version->scores[kind].is_known)
+                        scores |= packed_score(kind, score_steps(version->scores[kind].number));
+        field_scores_add(changes, &version->cell, version->field_values, scores, times, arena);
+}
+
 static int score_version_count_or_correct(Txn *tx, const ScoreVersion *next, ScoreList *changes)
 {
         const Source *source = config_source(tx->config, next->cell.source);
@@ -86,9 +97,12 @@ static int score_version_count_or_correct(Txn *tx, const ScoreVersion *next, Sco
                    wall_before(counted.editable_until, next->record_at)) {
                 return MIN_OF(r, 0);
         }
+        field_scores_change(&counted, -1, changes, tx->arena);
         score_version_apply(&counted, next,
                             response_edit_time(counted.given_at, next->given_at, next->record_at, updates), changes,
                             tx->arena);
+        counted.field_values = field_values_merge(counted.field_values, next->field_values, tx->arena);
+        field_scores_change(&counted, 1, changes, tx->arena);
         return store_score_version_save(tx->store, &counted);
 }
 
@@ -103,6 +117,7 @@ int score_versions_store(Txn *tx)
                 if (r < 0)
                         return r;
         }
+        field_scores_combine(&changes);
         const int r = store_scores_add(tx->store, &changes);
         if (r < 0)
                 return r;

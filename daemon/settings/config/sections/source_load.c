@@ -126,6 +126,11 @@ static void erased_with_read(Loader *l, const Setting *s, FieldType type, FieldP
         const Setting *with = setting_get(s, "erased_with");
         place->erased_with = with ? (Erasure)text_index(with->text, words, COUNT_OF(words))
                                   : field_erased_with(place->field, type, place->has_scale);
+        const bool is_category =
+                place->field >= FIELD_KNOWN_MAX || place->field == FIELD_TOUCHPOINT || place->field == FIELD_LANGUAGE;
+        const bool is_declared_kept = with && place->erased_with == ERASURE_NONE;
+        if (is_category && is_declared_kept && type == FIELD_TYPE_TEXT)
+                l->config->fields.score_fields |= UINT64_C(1) << place->field;
         if (with && place->field == FIELD_TERRITORY && place->erased_with != ERASURE_PERSON)
                 setting_error(l, with, "field %s is part of the case, so erased_with can only be \"people\"",
                               quoted(l, s->name));

@@ -949,6 +949,19 @@ const char *const schema_migrations[] = {
 
         /* version 40 */
         "ALTER TABLE cases ADD COLUMN shift TEXT;",
+
+        /* version 41 */
+        "CREATE TABLE field_score ("
+        " field TEXT NOT NULL,"
+        " day INTEGER NOT NULL,"
+        " source TEXT NOT NULL,"
+        " unit TEXT NOT NULL,"
+        " owner TEXT NOT NULL,"
+        " value TEXT NOT NULL,"
+        " scores INTEGER NOT NULL," /* packed: see math/field_score.h */
+        " times INTEGER NOT NULL,"
+        " PRIMARY KEY (field, day, source, unit, owner, value, scores)) WITHOUT ROWID, STRICT;"
+        "ALTER TABLE score_version ADD COLUMN field_values TEXT;",
 };
 /* clang-format on */
 

@@ -4,7 +4,7 @@
  * Each text says whether it is OURS or PERSONAL (db/row.h).
  * The order is that of the view. The first column is the row's number, where it has one. */
 #include "case/silence.h"
-#include "math/score.h"
+#include "math/field_score.h"
 #include "message/digest.h"
 #include "roster/absence.h"
 #include "store/audit.h"
@@ -672,6 +672,19 @@ static const Column SCORE_VERSION[] = {
         { OF(ScoreVersion, edited_at) },
         { OF(ScoreVersion, editable_until) },
         { OF(ScoreVersion, is_complete) },
+        { OF(ScoreVersion, field_values), OURS },
+};
+
+/* The user has declared that these fields identify no customer, with erased_with = "nothing". */
+static const Column FIELD_SCORE[] = {
+        { OF(FieldScore, field), OURS, FIXED },
+        { OF(FieldScore, day), FIXED },
+        { OF(FieldScore, source), OURS, FIXED },
+        { OF(FieldScore, unit), OURS, FIXED },
+        { OF(FieldScore, owner), OURS, FIXED },
+        { OF(FieldScore, value), OURS, FIXED },
+        { OF(FieldScore, scores), FIXED },
+        { OF(FieldScore, times) },
 };
 
 static const Column SHIFT[] = {
@@ -938,6 +951,7 @@ const Table store_tables[] = {
         { TABLE(DIGEST, "digest", Digest, "digest"), "v_digest", "one row per digest, without its content" },
         { TABLE(SCORE, "score", ScoreCell, "day of scores"), "v_score", "daily score counts over all responses; sum the rows" },
         { TABLE(SCORE_VERSION, "score_version", ScoreVersion, "counted score") },
+        { TABLE(FIELD_SCORE, "field_score", FieldScore, "count of scores by field") },
         { TABLE(COUNTED_IDS, "counted_ids", CountedIds, "list of counted responses") },
         { TABLE(GATE, "gate", GateRow, "gate") },
         { TABLE(PASSED, "passed", GateRow, "message") },
