@@ -11,6 +11,7 @@ typedef enum CellFormat {
         CELL_WHOLE,
         CELL_DECIMAL,
         CELL_PERCENT,
+        CELL_PERCENT_AS_IS, /* The value is already from 0 to 100. */
         CELL_HOURS,
         CELL_MONEY,
 } CellFormat;
@@ -24,6 +25,7 @@ static const struct {
         [CELL_WHOLE] = { 1, 0, "" },
         [CELL_DECIMAL] = { 1, 1, "" },
         [CELL_PERCENT] = { 100, 1, " (%)" },
+        [CELL_PERCENT_AS_IS] = { 1, 1, " (%)" },
         [CELL_HOURS] = { 1.0 / 3600, 1, " (h)" },
         [CELL_MONEY] = { 1, 2, "" },
 };
@@ -57,7 +59,7 @@ static const ExportColumn TOPICS[] = {
         { 0 },
 };
 static const ExportColumn SCORES[] = {
-        { PHRASE("Name"), "name", CELL_NAME },
+        { PHRASE("Name"), "person|name", CELL_NAME },
         { PHRASE("Responses"), "responses", CELL_WHOLE },
         { "NPS", "nps", CELL_DECIMAL },
         { "NPS", "nps_low", CELL_DECIMAL, PHRASE("lower bound") },
@@ -66,10 +68,17 @@ static const ExportColumn SCORES[] = {
         { PHRASE("Promoters"), "promoter_share", CELL_PERCENT },
         { PHRASE("Passives"), "passive_share", CELL_PERCENT },
         { PHRASE("Detractors"), "detractor_share", CELL_PERCENT },
-        { "CSAT", "csat", CELL_PERCENT },
-        { "CSAT", "previous.csat", CELL_PERCENT, PHRASE("Previous period") },
+        { "CSAT", "csat", CELL_PERCENT_AS_IS },
+        { "CSAT", "previous.csat", CELL_PERCENT_AS_IS, PHRASE("Previous period") },
         { "CES", "ces", CELL_DECIMAL },
         { "CES", "previous.ces", CELL_DECIMAL, PHRASE("Previous period") },
+        { "NPS", "nps_responses", CELL_WHOLE, PHRASE("Responses") },
+        { PHRASE("Promoters"), "promoters", CELL_WHOLE },
+        { PHRASE("Passives"), "passives", CELL_WHOLE },
+        { PHRASE("Detractors"), "detractors", CELL_WHOLE },
+        { "CSAT", "csat_responses", CELL_WHOLE, PHRASE("Responses") },
+        { "CSAT", "csat_satisfied", CELL_WHOLE, PHRASE("Satisfied") },
+        { "CES", "ces_responses", CELL_WHOLE, PHRASE("Responses") },
         { 0 },
 };
 
