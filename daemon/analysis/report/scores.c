@@ -3,6 +3,7 @@
 #include <math.h>
 
 #include "report/plot.h"
+#include "report/summary.h"
 
 static const struct {
         const char *key, *title;
@@ -17,6 +18,7 @@ typedef struct ScoreReport {
         const ReportRequest *request;
         const ScoreSelection *selection;
         ScoreTable table;
+        const ScoreCounts *hidden_current[SCORE_KIND_MAX], *hidden_previous[SCORE_KIND_MAX]; /* see second_row_find() */
 } ScoreReport;
 
 static int table_load(ScoreReport *p)
@@ -44,15 +46,46 @@ static FieldRange display_scale_find(const ScoreReport *p, ScoreKind kind)
         return scale;
 }
 
-static Estimate estimate_hide_if_too_few(const ScoreReport *p, Estimate e)
+/* If exactly one person's score is hidden, the total minus the others would give it. Returns the smallest other row,
+ * which must then be hidden too, or NULL. */
+static const ScoreCounts *second_row_find(const ScoreReport *p, ScoreKind kind, bool is_previous)
 {
-        return e.n >= p->request->config->reports.at_least ? e : (Estimate){ e.n, NAN, NAN, NAN };
+        const ScoreCounts *smallest = NULL;
+        int64_t smallest_n = INT64_MAX;
+        size_t hidden = 0;
+        for (size_t i = 0; i < p->table.group_count; i++) {
+                const ScoreCounts *row = is_previous ? &p->table.groups[i]->previous : &p->table.groups[i]->current;
+                const int64_t n = score_count(&row->of[kind], 0, SCORE_BUCKETS);
+                if (n == 0)
+                        continue;
+                if (n < p->request->config->reports.at_least) {
+                        hidden++;
+                } else if (n < smallest_n) {
+                        smallest = row;
+                        smallest_n = n;
+                }
+        }
+        return hidden == 1 ? smallest : NULL;
+}
+
+static void second_rows_hide(ScoreReport *p)
+{
+        for (ScoreKind kind = 0; kind < SCORE_KIND_MAX; kind++) {
+                p->hidden_current[kind] = second_row_find(p, kind, false);
+                p->hidden_previous[kind] = second_row_find(p, kind, true);
+        }
+}
+
+static Estimate estimate_hide_if_too_few(const ScoreReport *p, const ScoreCounts *counts, ScoreKind kind, Estimate e)
+{
+        const bool is_second_row = counts == p->hidden_current[kind] || counts == p->hidden_previous[kind];
+        return e.n >= p->request->config->reports.at_least && !is_second_row ? e : (Estimate){ e.n, NAN, NAN, NAN };
 }
 
 static Estimate mean_estimate(const ScoreReport *p, const ScoreCounts *counts, ScoreKind kind)
 {
         const FieldRange scale = display_scale_find(p, kind);
-        return estimate_hide_if_too_few(p, score_mean(&counts->of[kind], scale.min, scale.max));
+        return estimate_hide_if_too_few(p, counts, kind, score_mean(&counts->of[kind], scale.min, scale.max));
 }
 
 /* Rounding hides the last digits of floating-point sums, which vary with the order in which batches were stored. */
@@ -64,10 +97,10 @@ static double round_to_6_decimals(double value)
 static Estimate score_estimate_compute(const ScoreReport *p, const ScoreCounts *counts, ScoreKind kind)
 {
         const ScoreHistogram *h = &counts->of[kind];
-        const Estimate e =
-                kind == SCORE_CES
-                        ? mean_estimate(p, counts, kind)
-                        : estimate_hide_if_too_few(p, kind == SCORE_NPS ? score_nps(h) : score_satisfied_percent(h));
+        const Estimate e = kind == SCORE_CES ? mean_estimate(p, counts, kind)
+                                             : estimate_hide_if_too_few(p, counts, kind,
+                                                                        kind == SCORE_NPS ? score_nps(h)
+                                                                                          : score_satisfied_percent(h));
         return (Estimate){ e.n, round_to_6_decimals(e.value), round_to_6_decimals(e.low), round_to_6_decimals(e.high) };
 }
 
@@ -210,40 +243,125 @@ int scores_cards_write(const ReportRequest *request, const ScoreSelection *selec
         return r;
 }
 
-int scores_write(const ReportRequest *request, const ScoreSelection *selection)
+bool scores_page_may_show(const ScoreSelection *selection)
+{
+        if (!selection->name.data)
+                return true;
+        const bool is_few_days = selection->scope == SCORES_BY_DAY || selection->scope == SCORES_BY_WEEK;
+        return !score_grouping_is_of_people(selection->scope) &&
+               !(is_few_days && score_grouping_is_of_people(selection->by));
+}
+
+static Text grouping_name(const ScoreSelection *selection, ScoreGrouping by)
+{
+        return by == SCORES_BY_FIELD ? selection->field : text_from(score_grouping_text(by));
+}
+
+/* Writes a grouping that the reader can switch to, unless it does not go with the scope. */
+static void grouping_write(const ScoreReport *p, ScoreGrouping by, Text name, Text label)
+{
+        ScoreSelection other = *p->selection;
+        other.by = by;
+        ScoreGrouping meant;
+        if (!score_grouping_find(p->request->config, name, &meant) || meant != by)
+                return;
+        const bool has_field_scope = other.name.data && other.scope == SCORES_BY_FIELD;
+        if (by == SCORES_BY_FIELD && has_field_scope && !text_equal(name, other.field))
+                return;
+        const bool is_allowed = !scores_page_may_show(p->selection) || scores_page_may_show(&other);
+        if (is_allowed && score_selection_is_possible(&other))
+                json_object(p->request->json, J_TEXT("name", name), J_TEXT("label", label));
+}
+
+static void groupings_write(const ScoreReport *p)
+{
+        static const struct {
+                ScoreGrouping by;
+                const char *label;
+        } BUILT_IN[] = {
+                { SCORES_BY_UNIT, PHRASE("Unit") },
+                { SCORES_BY_MANAGER, PHRASE("Manager") },
+                { SCORES_BY_REP, PHRASE("Rep") },
+                { SCORES_BY_DEPARTMENT, PHRASE("Department") },
+                { SCORES_BY_TERRITORY, PHRASE("Territory") },
+                { SCORES_BY_SOURCE, PHRASE("Survey") },
+                { SCORES_BY_MONTH, PHRASE("Month") },
+        };
+        const Config *config = p->request->config;
+        const unsigned listed = p->table.varying | 1U << p->selection->by | 1U << SCORES_BY_MONTH;
+        json_field_open(p->request->json, "groupings", '[');
+        for (size_t i = 0; i < COUNT_OF(BUILT_IN); i++)
+                if (listed >> BUILT_IN[i].by & 1)
+                        grouping_write(p, BUILT_IN[i].by, text_from(score_grouping_text(BUILT_IN[i].by)),
+                                       text_from(phrase(p->request->notation.language, BUILT_IN[i].label)));
+        for (FieldId field = 0; field < config->fields.count; field++) {
+                if (!score_field_is_counted(config, field))
+                        continue;
+                const Text name = config->fields.fields[field].name, label = groupable_field_label(config, field);
+                grouping_write(p, SCORES_BY_FIELD, name, label.data ? label : name);
+        }
+        json_close(p->request->json, ']');
+}
+
+/* Returns the name of a person or group, or else the ID. */
+static Text person_name(const ScoreReport *p, Text id)
+{
+        if (!id.data)
+                return TEXT_NONE;
+        const Party party = roster_party_or_leaver(&p->request->config->roster, id, p->request->now);
+        return party_is_somebody(party) ? party_name(party) : id;
+}
+
+/* Writes the members of a group or of the total. They are the columns of the raw CSV, so new ones go last. */
+static void row_write(const ScoreReport *p, const ScoreGroup *group)
+{
+        JsonWriter *w = p->request->json;
+        const ScoreGrouping by = p->selection->by;
+        const Text name = group->name.len > 0 ? group->name : TEXT_NONE;
+        const Estimate csat = score_estimate_compute(p, &group->current, SCORE_CSAT);
+        json_field_text(w, "name", name);
+        group_write(p, group);
+        json_field_text(w, "scope",
+                        report_scope_url_parameter(grouping_name(p->selection, by), name, p->request->arena));
+        json_field_number(w, "csat_satisfied", round(csat.value * (double)csat.n / 100));
+        if (score_grouping_is_of_people(by))
+                json_field_text(w, "person", person_name(p, name));
+}
+
+int scores_write(const ReportRequest *request, const ScoreSelection *selection, bool is_widened)
 {
         JsonWriter *w = request->json;
         Arena *arena = request->arena;
         ScoreReport p = { request, selection };
-        const Text by = text_from(score_grouping_text(selection->by)),
-                   scope = text_from(score_grouping_text(selection->scope));
+        const Text by = grouping_name(selection, selection->by), scope = grouping_name(selection, selection->scope);
         const int r = table_load(&p);
         if (r < 0)
                 return r;
+        if (score_grouping_is_of_people(selection->by))
+                second_rows_hide(&p);
+        const Text only = p.table.scope_name;
         json_open(w, '{');
+        if (is_widened)
+                json_field_bool(w, "is_widened", true);
         report_head_write(request);
         json_members(w, J_TEXT("previous_from", report_day_text(arena, request->period.previous_from)),
                      J_TEXT("previous_until", report_day_text(arena, request->period.from - 1)), J_TEXT("by", by),
-                     J_TEXT("only", selection->name), J_TEXT("only_by", selection->name.data ? scope : TEXT_NONE),
-                     J_TEXT("same_scope", report_scope_url_parameter(scope, selection->name, arena)));
+                     J_TEXT("only", only), J_TEXT("only_by", only.data ? scope : TEXT_NONE),
+                     J_TEXT("same_scope", report_scope_url_parameter(scope, selection->name, arena)),
+                     J_BOOL("is_by_person", score_grouping_is_of_people(selection->by)),
+                     J_BOOL("is_only_person", only.data && score_grouping_is_of_people(selection->scope)));
+        groupings_write(&p);
         /* The case list cannot filter by day or quarter. */
         if (selection->scope != SCORES_BY_DAY && selection->scope != SCORES_BY_QUARTER)
                 report_links_write(request, scope, selection->name);
         cards_write(&p);
         json_field_open(w, "total", '{');
-        group_write(&p, &p.table.total);
+        row_write(&p, &p.table.total);
         json_close(w, '}');
         json_field_open(w, "groups", '[');
         for (size_t i = 0; i < p.table.group_count; i++) {
-                const ScoreGroup *group = p.table.groups[i];
-                const Text name = group->name.len > 0 ? group->name : TEXT_NONE;
                 json_open(w, '{');
-                json_field_text(w, "name", name);
-                group_write(&p, group);
-                json_field_text(w, "scope", report_scope_url_parameter(by, name, arena));
-                const Estimate csat = score_estimate_compute(&p, &group->current, SCORE_CSAT);
-                json_field_number(w, "csat_satisfied",
-                                  round(csat.value * (double)csat.n / 100)); /* the last CSV column */
+                row_write(&p, p.table.groups[i]);
                 json_close(w, '}');
         }
         json_close(w, ']');

@@ -173,13 +173,45 @@ void command_report(Request *q, const ReportArgs *a, Session *session, WallTime 
                 (void)!store_answered(q, session, r);
 }
 
-static bool score_grouping_take(Request *q, Text said, ScoreGrouping *ret)
+static bool score_grouping_refuse(Request *q, const Config *config)
 {
-        return !said.data || score_grouping_parse(said, ret) ||
-               request_fail(
-                       q, ERROR_USAGE,
-                       "the grouping must be one of unit, territory, department, source, day, week, month, quarter, "
-                       "year");
+        Buffer fields = buffer_in(q->arena);
+        ScoreGrouping built_in;
+        for (FieldId field = 0; field < config->fields.count; field++) {
+                const Text name = config->fields.fields[field].name;
+                if (score_field_is_counted(config, field) && !score_grouping_parse(name, &built_in))
+                        buffer_putf(&fields, ", " TEXT_F, TEXT_ARG(name));
+        }
+        return request_fail(q, ERROR_USAGE,
+                            "the grouping must be one of unit, manager, rep, territory, department, source, day, week, "
+                            "month, quarter, year" TEXT_F ". To count new scores by another text field, set "
+                            "erased_with = \"nothing\" on it in its source or lookup",
+                            TEXT_ARG(fields.len > 0 ? buffer_text(&fields) : TEXT("")));
+}
+
+static bool score_grouping_take(Request *q, const Config *config, Text said, ScoreSelection *selection,
+                                ScoreGrouping *ret)
+{
+        if (!said.data)
+                return true;
+        if (!score_grouping_find(config, said, ret))
+                return score_grouping_refuse(q, config);
+        if (*ret != SCORES_BY_FIELD)
+                return true;
+        if (selection->field.data && !text_equal(selection->field, said))
+                return request_fail(q, ERROR_USAGE, "--by and --only cannot name two different custom fields");
+        selection->field = said;
+        return true;
+}
+
+static bool score_selection_check(Request *q, const ScoreSelection *selection)
+{
+        if (!score_selection_is_possible(selection))
+                return request_fail(q, ERROR_USAGE,
+                                    "scores by a custom field cannot be combined with territory or department; use "
+                                    "unit, manager, rep, source or a period");
+        return q->interface != INTERFACE_PAGE || scores_page_may_show(selection) ||
+               request_fail(q, ERROR_USAGE, "you do not have access to this report");
 }
 
 void command_scores(Request *q, const ScoresArgs *a, Session *session, WallTime now)
@@ -191,14 +223,20 @@ void command_scores(Request *q, const ScoresArgs *a, Session *session, WallTime 
                 return;
         request.zone = request.config->zone; /* the histograms are by the company's days */
         if (!period_take(q, a->period, a->from, a->until, &request) ||
-            !only_take(q, a->only, &scope, &selection.name) || !score_grouping_take(q, a->by, &selection.by) ||
-            !score_grouping_take(q, scope, &selection.scope))
+            !only_take(q, a->only, &scope, &selection.name) ||
+            !score_grouping_take(q, request.config, a->by, &selection, &selection.by) ||
+            !score_grouping_take(q, request.config, scope, &selection, &selection.scope) ||
+            !score_selection_check(q, &selection))
                 return;
         FigureQuery cases = { .name = selection.name };
-        if ((!scope.data || grouping_parse(scope, &cases.scope)) && !reach_take(q, session, &cases, &request))
+        const bool has_case_list =
+                !scope.data || (selection.scope != SCORES_BY_FIELD && grouping_parse(scope, &cases.scope));
+        if (has_case_list && !reach_take(q, session, &cases, &request))
                 return;
+        const bool is_widened =
+                score_grouping_is_of_people(selection.by) && period_widen(&(FigureQuery){ .by = { BY_REP } }, &request);
         request.reach.has_cases = request.reach.has_cases && reach_has_any(request.store, request.config, &cases) > 0;
-        (void)!store_answered(q, session, scores_write(&request, &selection));
+        (void)!store_answered(q, session, scores_write(&request, &selection, is_widened));
 }
 
 void command_topics(Request *q, const TopicsArgs *a, Session *session, WallTime now)

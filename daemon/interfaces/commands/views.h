@@ -380,12 +380,13 @@ static const char REPORT[] =
         "{?" key "_responses}" title "{" key "_text:>15} {" key "_responses:>10}  {" key "_range:17}{previous." key "_text}\n{/}"
 #define SCORE_CELL(key) "{?" key "_range}{" key "_text:>8}{;}       -{/}"
 static const char SCORES[] =
-        "{*data}{?from}{from} to {;}until {/}{until}{?only}, {only:log}{/}: "
+        "{*data}{?from}{from} to {;}until {/}{until}{?only}, {?is_only_person}{only:person}{;}{only:log}{/}{/}: "
         "{*total}{?responses}{responses:+response}\n\n{<21}{/}responses  95% interval     previous period\n"
         SCORE_LINE("NPS ", "nps") SCORE_LINE("CSAT", "csat") SCORE_LINE("CES ", "ces")
         "{?promoter_text}{promoter_text} promoters, {passive_text} passives, {detractor_text} detractors\n{/}{;}no data\n{/}{/}"
         "{?groups}\n{by:25}responses     NPS  change    CSAT     CES\n"
-        "{*groups}{<25}{?name}{name:name=24}{;}(none){/}{/}{responses:>9}" SCORE_CELL("nps") "{nps_change_text:>8}"
+        "{*groups}{<25}{?name}{?is_by_person}{name:person=24}{;}{name:name=24}{/}{;}(none){/}{/}"
+        "{responses:>9}" SCORE_CELL("nps") "{nps_change_text:>8}"
         SCORE_CELL("csat") SCORE_CELL("ces") "\n{/}{/}{/}";
 
 static const char TOPICS[] =

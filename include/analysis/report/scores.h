@@ -6,8 +6,12 @@
 #include "report/request.h"
 #include "stats/scores.h"
 
-/* Writes the JSON result of the `scores` command. */
-int scores_write(const ReportRequest *request, const ScoreSelection *selection) MUST_CHECK;
+/* Writes the JSON result of the `scores` command. is_widened: the period was extended to whole months. */
+int scores_write(const ReportRequest *request, const ScoreSelection *selection, bool is_widened) MUST_CHECK;
+
+/* Returns whether a page may show the selection. One person's scores would reveal a hidden row, and people's scores for
+ * a day or a week would reveal single responses. */
+bool scores_page_may_show(const ScoreSelection *selection);
 /* Writes the JSON members "responses" and "scores": [{"title", "n", "text", "range", "before", "trend",
  * "counts", "counts_before"}]. */
 int scores_cards_write(const ReportRequest *request, const ScoreSelection *selection) MUST_CHECK;

@@ -284,8 +284,9 @@
           .example = "--period last-month --by unit") \
         X(SCORES, "scores", REPORTS, CLI | API | WEB, READ_REPORTS, READ, command_scores, ScoresArgs, ARG_PERIOD ARG_FOR \
           ARG_FORMATS ARG_GROUPING, \
-          "report NPS, CSAT and CES over all responses. Groupings: unit, territory, department, source, day, week, " \
-          "month, quarter, year. The periods are the same as for report", .view = SCORES, .html = PAGE_SCORES_HTML, .csv = "groups", \
+          "report NPS, CSAT and CES over all responses. Groupings: unit, manager, rep, territory, department, source, " \
+          "day, week, month, quarter, year, or a text field with erased_with = \"nothing\". " \
+          "The periods are the same as for report", .view = SCORES, .html = PAGE_SCORES_HTML, .csv = "groups", \
           .is_filtered = true, .route = { "scores", "getScores", "Scores" }, .example = "--period year --by month") \
         X(TOPICS, "topics", REPORTS, CLI | API, READ_REPORTS, READ, command_topics, TopicsArgs, ARG_PERIOD ARG_FOR, \
           "rank the topics of stored comments. --json also prints each topic's condition", \

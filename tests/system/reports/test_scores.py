@@ -127,7 +127,7 @@ def check_scores(daemon: Daemon, kafka: Any, topic: str) -> None:
     points = daemon.ctl("scores", "--from", last - timedelta(70))["trends"][0]["points"]
     assert (points[0]["n"], points[0]["value"]) == (0, None) and sum(p["n"] for p in points) == total(daemon)["nps_responses"]
     assert total(daemon)["nps_text"] in printed(daemon, "scores", "--period", "all")
-    assert "must be one of" in printed(daemon, "scores", "--by", "rep", code=64) and "must be one of" in printed(daemon, "scores", "--period", "x", code=64)
+    assert "must be one of" in printed(daemon, "scores", "--by", "cause", code=64) and "must be one of" in printed(daemon, "scores", "--period", "x", code=64)
     printed(daemon, "scores", "--for", "ana", code=66)
 
     for again in "second", "third":
