@@ -23,6 +23,7 @@ PARTS: dict[str, Callable[[Bench], Pair | Results]] = {
     "lists": queries.measure_lists,
     "team": queries.measure_team,
     "accounts": queries.measure_accounts,
+    "scores": queries.measure_scores,
     "migration": scale.measure_migration,
     "lanes": queries.measure_lanes,
     "latency": latency.measure_latencies,

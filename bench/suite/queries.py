@@ -12,6 +12,7 @@ import sqlite3
 import statistics
 import threading
 import time
+from collections import Counter
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing
@@ -133,6 +134,39 @@ def measure_lists(b: Bench, is_shared: bool = False) -> Pair:
     store_grow(seed.client.store, (100 if is_shared else 1000) // b.divisor, SPREAD)
     return requests_time(b, seed, is_shared, queue=command("queue", "rep-7"), page_ms=command(*REPORT_PAGE),
                          **{name: command("cases", *options) for name, options in LISTS.items()})
+
+
+def scores_fill(path: Path, days: int) -> None:
+    """Each day has 1,000 responses with an NPS, for 50 reps and 1,000 engineers. The packing is that of math/field_score.h."""
+    dice, today = random.Random(1), int(time.time() // 86400)
+    counts = Counter((today - day, f"rep-{dice.randrange(50)}", f"Engineer {dice.randrange(1000)}", dice.randrange(11))
+                     for day in range(days) for _ in range(1000))
+    with closing(sqlite3.connect(path)) as store, store:
+        store.executemany("INSERT INTO field_score VALUES ('engineer', ?, 'survey', 'South', ?, ?, 1 + 2 * (5544 * ? + 1), ?)",
+                          (key + (times,) for key, times in sorted(counts.items())))
+        sums = {"responses": "sum(times)"} | {f"nps_{n}": f"sum(times * (scores / 2 = {5544 * n + 1}))" for n in range(11)}
+        columns = [row[1] for row in store.execute("PRAGMA table_info(score)")][6:]
+        store.execute(f"INSERT INTO score SELECT day, source, unit, owner, '', '', {', '.join(sums.get(name, '0') for name in columns)} "
+                      "FROM field_score GROUP BY day, source, unit, owner")
+
+
+def measure_scores(b: Bench) -> Pair:
+    """At the control socket. Earlier releases have no scores by field, so there is nothing to compare with."""
+    people = PEOPLE + [person(f"rep-{i}", f"Rep {i}", manager="joe") for i in range(50)]
+    daemon = seeded(b, b.topic(f"scores-{b.count}"), {
+        "people.csv": [each | {"channels": "hook"} for each in people],
+        "sources.d/survey.conf": {"source.fields.engineer": {"at": "engineer", "erased_with": "nothing"}}})
+    scores_fill(daemon.client.store, 365 // b.divisor)
+    daemon.start()
+    requests = {"by_field": ("--by", "engineer"), "one_value": ("--by", "month", "--only", "engineer=Engineer 7"), "by_rep": ("--by", "rep")}
+    ours = Figures()
+    for _, name in itertools.product(range(b.rounds + 2), requests):
+        began = time.monotonic()
+        command("scores", "--period", "all", *requests[name])(daemon)
+        ours.add(**{name: (time.monotonic() - began) * 1e3})
+    daemon.stop()
+    say(", ".join(f"{name} {ours.median(name):.0f} ms" for name in requests))
+    return Figures(), ours
 
 
 def measure_team(b: Bench, is_shared: bool = False) -> Pair:

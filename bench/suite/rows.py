@@ -142,6 +142,10 @@ def rows_make(found: dict[str, Pair]) -> Iterator[Row]:
         yield row("- one rep's page, ms", pair, "rep")
     if pair := found.get("accounts"):
         yield from account_rows(pair)
+    if pair := found.get("scores"):
+        yield row("Scores by a field with 1,000 values, over a year of 1,000 responses a day, ms", pair, "by_field", at_most=300)
+        yield row("- one value by month, ms", pair, "one_value", at_most=300)
+        yield row("- by rep, ms", pair, "by_rep", at_most=300)
     if pair := found.get("lanes"):
         yield row("One of 300,000 cases during reports and searches: p95, ms (reference: at rest)", pair, "case", 1, times=1.5)
         yield row("- a work queue", pair, "queue", 1, times=1.5)
