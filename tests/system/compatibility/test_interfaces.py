@@ -17,6 +17,7 @@ CHANGED: dict[str, dict] = {
     # The first cause is now the costliest, whose cost used to be hidden.
     "ctl report --period all --by account": {f".causes.{path}": 1 for path in (
         "cases", "claimed", "in_time.n", "in_time_own.n", "wait.n", "working_wait.n", "recovery.n", "resolution.n", "resolved_in_time.n", "not_asked.n")},
+    "ctl scores --by rep": {"status": 0},       # this grouping is new
     "ctl case 6 --limit 1": {".deliveries.delivery": 110},      # after the upgrade, a substitute is told of one more item
     "ctl case 15": {".deliveries.delivery": 122},
 }

@@ -173,3 +173,17 @@ def test_one_persons_scores_cannot_be_worked_out_from_a_page(env: Env) -> None:
         widened = s.company.page("rita", "report", f"{dates}&by={by}")
         assert "whole months" in widened.text and widened.controls("from")[0].value == day(-1)[:8] + "01"
     assert "whole months" not in s.company.page("rita", "report", dates).text + s.company.page("ines", "report", f"{dates}&by=rep").text
+
+
+@pytest.mark.parametrize("has_postgresql", [False, True], ids=["sqlite", "postgresql"])
+def test_odd_values_are_counted_and_follow_a_renamed_rep(env: Env, has_postgresql: bool) -> None:
+    s = Survey(env, KEPT, {"source.updates": "7 days"}, has_postgresql)
+    made = [response(f"r{i}", "eva", value, nps=9) for i, value in enumerate(("a\tb\nc", "a b c", "x\0y", "é" * 5000, " "))]
+    s.send(made)
+    s.company.people["eva"] |= {"id": "eva2"}
+    s.company.files["territories.csv"] = [row | {"owner": row["owner"].replace("eva", "eva2")} for row in s.company.files["territories.csv"]]
+    s.company.configure()
+    s.daemon.ctl("reload", "--yes")
+    s.send([edited(made[0], nps=10)])
+    groups = s.groups("--by", "engineer", "--only", "rep=eva2")
+    assert [group["responses"] for group in groups] == [2, 1, 1, 1] and (groups[0]["name"], groups[-1]["name"]) == ("a b c", None)
