@@ -97,8 +97,10 @@ static const ExportTable TABLES[] = {
 /* Reads [{"heading", "path", "format"}]. The headings are already translated. */
 static const ExportColumn *columns_read(const JsonValue *list, Arena *arena)
 {
-        static const char *const NAMES[] = { [CELL_NAME] = "name",       [CELL_WHOLE] = "whole", [CELL_DECIMAL] = "decimal",
-                                             [CELL_PERCENT] = "percent", [CELL_HOURS] = "hours", [CELL_MONEY] = "money" };
+        static const char *const NAMES[] = {
+                [CELL_NAME] = "name",   [CELL_WHOLE] = "whole", [CELL_DECIMAL] = "decimal",     [CELL_PERCENT] = "percent",
+                [CELL_HOURS] = "hours", [CELL_MONEY] = "money", [CELL_PERCENT_AS_IS] = "percent-as-is",
+        };
         ExportColumn *columns = arena_array(arena, ExportColumn, json_count(list) + 1), *next = columns;
         for (JsonWalk walk = json_walk(list); json_next(&walk); next++) {
                 const size_t format = text_index(json_text(json_get(walk.value, TEXT("format"))), NAMES, COUNT_OF(NAMES));

@@ -228,6 +228,16 @@ static void groupings_write(const Dashboard *d, unsigned varying, bool has_accou
         json_close(d->w, ']');
 }
 
+/* Returns the report's grouping if Scores has it too, so that it stays chosen there. */
+static Text grouping_for_scores(const Dashboard *d)
+{
+        const FigureQuery *q = d->query;
+        const Text name = q->by[0] == BY_FIELD ? q->field : text_from(grouping_text(q->by[0]));
+        ScoreGrouping by;
+        const bool has_simple_scope = !q->scope || q->scope == BY_UNIT;
+        return has_simple_scope && score_grouping_find(d->view->config, name, &by) ? name : TEXT_NONE;
+}
+
 int dashboard_write(const PageView *view, const ReportRequest *request, const Summary *summary)
 {
         const FigureQuery *query = &summary->query;
@@ -244,7 +254,7 @@ int dashboard_write(const PageView *view, const ReportRequest *request, const Su
         if (has_accounts < 0)
                 return has_accounts;
         report_links_write(request, scope, query->name);
-        json_members(d.w, J_TEXT("only_unit", d.unit),
+        json_members(d.w, J_TEXT("only_unit", d.unit), J_TEXT("scores_by", grouping_for_scores(&d)),
                      J_BOOL("has_rep_pages", rep_pages_are_accessible(&d, summary->table.by[0])));
         figure_columns_write(d.w, request->config, &summary->table.all, query->by[0], request->notation.language);
         json_field_number(d.w, "lost_later", revenue_lost_later(&summary->table.all));

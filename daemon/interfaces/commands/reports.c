@@ -233,6 +233,8 @@ void command_scores(Request *q, const ScoresArgs *a, Session *session, WallTime 
                 !scope.data || (selection.scope != SCORES_BY_FIELD && grouping_parse(scope, &cases.scope));
         if (has_case_list && !reach_take(q, session, &cases, &request))
                 return;
+        if (!a->by.data && (!scope.data || selection.scope == SCORES_BY_UNIT))
+                must(score_grouping_parse(text_from(grouping_text(default_grouping(q, &request, &cases))), &selection.by));
         const bool is_widened =
                 score_grouping_is_of_people(selection.by) && period_widen(&(FigureQuery){ .by = { BY_REP } }, &request);
         request.reach.has_cases = request.reach.has_cases && reach_has_any(request.store, request.config, &cases) > 0;

@@ -102,7 +102,7 @@ def test_numbers_follow_the_reader_but_programs_get_the_published_notation(env):
     assert re.fullmatch(r"\d+ %", figures["in_time"]["text"]) and re.fullmatch(r"\d+\xa0\d{3} EUR", figures["kept"]["text"])
     for csv in (company.output("scores", "--csv"), company.page("ines", "report", "page=scores&csv").body):
         assert re.search(r"\d %", csv) and not re.search(r"\d%", csv)
-    assert {"Overdue", "Unresolved", "To the first contact (h)"} <= spreadsheet(company.page("ines", "report", "export").body)[0].keys()
+    assert {"Call overdue (now)", "Time to first contact (h)"} <= spreadsheet(company.page("ines", "report", "export").body)[0].keys()
     assert {"Overdue", "Unresolved"} <= {row["Status"] for row in spreadsheet(company.page("ines", "cases", "export").body)}
 
 
