@@ -23,10 +23,12 @@ typedef struct OwnerAccess {
 typedef struct AccountScan {
         const CaseQuery *query;
         Arena *arena;
+        CaseFilter filter;
         AccountList list;
-        /* The account of the current revenue group. Its key is 0 while only erased cases have been seen. */
+        /* The account of the current revenue group. Its key is 0 until the reader may open one of its cases. */
         Account account;
-        Ledger group;        /* The cases of the current group so far. */
+        Ledger group;        /* All cases of the current group so far. is_counted: the reader may see the value. */
+        Ledger valued;       /* Those of them whose value the reader may see. */
         Ledger unlinked;     /* The losses from store_unlinked_erased_losses(), sorted by group. */
         AccountCase *cases;  /* The case list, collected only for account_details(). */
         OwnerAccess *owners; /* A cache of access decisions, indexed by the owner's hash. */
@@ -43,8 +45,8 @@ static void owner_add(Account *account, Text owner, Arena *arena)
                 account->owners[account->owner_count++] = arena_text(arena, owner);
 }
 
-/* Returns the reader's access to this owner's cases, from the cache if possible. Among the cases that pass the
- * filter, access depends only on the owner. */
+/* Returns the reader's access to this owner's cases, from the cache if possible. Within the reader's territory,
+ * access depends only on the owner. */
 static OwnerAccess owner_access_cached(const AccountScan *scan, Text owner)
 {
         const Principal *p = &scan->query->principal;
@@ -60,6 +62,21 @@ static OwnerAccess owner_access_cached(const AccountScan *scan, Text owner)
         return found;
 }
 
+static OwnerAccess case_access(const AccountScan *scan, const Fact *f)
+{
+        const Text *limit = scan->filter.visible.territory;
+        if (limit[0].data && !text_is_among(f->territory, limit, COUNT_OF(scan->filter.visible.territory)))
+                return (OwnerAccess){ 0 };
+        return owner_access_cached(scan, f->owner);
+}
+
+static int group_add_case(AccountScan *scan, RevenueCase c, bool sees_value)
+{
+        c.is_counted = sees_value;
+        const int r = ledger_add(&scan->group, c);
+        return r < 0 || !sees_value ? r : ledger_add(&scan->valued, c);
+}
+
 static int group_add_unlinked_losses(AccountScan *scan)
 {
         const int64_t group = scan->group.cases[0].group;
@@ -70,38 +87,51 @@ static int group_add_unlinked_losses(AccountScan *scan)
                         break;
                 /* The loss replaces the erased case, which is in no group of this list. */
                 loss.role = REVENUE_IN_PERIOD;
-                loss.amount = scan->account.value.is_known ? loss.amount : NAN;
                 if (loss.group != group)
                         continue;
-                r = ledger_add(&scan->group, loss);
+                r = group_add_case(scan, loss, scan->account.value.is_known);
                 if (r < 0)
                         return r;
                 ledger_sort(&scan->group);
+                ledger_sort(&scan->valued);
         }
         return r;
+}
+
+/* Computes the status and each case's share from all cases of the group, and only then leaves out what the reader may
+ * not see. Hiding first would change the result: a loss without its amount takes the whole account. */
+static void account_revenue_set(AccountScan *scan)
+{
+        const bool is_per_case = scan->query->config->reports.is_value_per_case;
+        const Ledger *group = &scan->group, *valued = &scan->valued;
+        Account *account = &scan->account;
+        const GroupRevenue revenue = group_revenue(group->cases, group->count, is_per_case);
+        account->status = revenue.status;
+        if (valued->count == 0)
+                return;
+        const double value = valued->count == group->count
+                                     ? revenue.value
+                                     : group_revenue(valued->cases, valued->count, is_per_case).value;
+        if (value > 0)
+                account->value = (Real){ value, true };
+        for (const RevenueCase *c = group->cases; c < group->cases + group->count; c++)
+                if (c->is_counted && c->class < VALUE_CLASS_MAX && !isnan(c->worth))
+                        account->sums[c->class] += c->worth;
 }
 
 /* Appends the current group's account to the list, if the group has one, and resets the state for the next group. */
 static int group_finish(AccountScan *scan)
 {
-        const bool is_per_case = scan->query->config->reports.is_value_per_case;
         Account *account = &scan->account;
-        Ledger *group = &scan->group;
         AccountList *list = &scan->list;
         const int r = account->key != 0 ? group_add_unlinked_losses(scan) : 0;
         if (r >= 0 && account->key != 0) {
-                const GroupRevenue revenue = group_revenue(group->cases, group->count, is_per_case);
-                account->status = revenue.status;
-                if (revenue.value > 0)
-                        account->value = (Real){ revenue.value, true };
-                for (const RevenueCase *c = group->cases; c < group->cases + group->count; c++)
-                        if (c->class < VALUE_CLASS_MAX && !isnan(c->worth))
-                                account->sums[c->class] += c->worth;
+                account_revenue_set(scan);
                 list->items = arena_grow(scan->arena, list->items, list->count, &scan->capacity, sizeof(Account));
                 list->items[list->count++] = *account;
         }
         *account = (Account){ 0 };
-        group->count = 0;
+        scan->group.count = scan->valued.count = 0;
         return r;
 }
 
@@ -131,43 +161,47 @@ static void account_add_case(AccountScan *scan, const AccountRow *row, const Fac
         account->cases++;
 }
 
-/* Adds one scanned case to the current group. Erased cases count only towards the revenue. */
+/* Adds one scanned case to the current group. Erased cases, and those that the reader may not open,
+ * count only towards the revenue. */
 static int case_row_visit(const void *scanned, void *userdata)
 {
         const AccountRow *row = scanned;
         AccountScan *scan = userdata;
         if (++scan->rows % ROWS_PER_YIELD == 0)
                 give_way();
-        const OwnerAccess access = owner_access_cached(scan, row->fact.owner);
-        if (!access.sees_case)
-                return 0;
         const bool is_next = scan->group.count > 0 && scan->group.cases[0].group != row->fact.revenue_group;
         const int r = is_next ? group_finish(scan) : 0;
+        if (r < 0)
+                return r;
         Fact f = row->fact;
         f.has_own_value = scan->query->config->reports.is_value_per_case;
+        const OwnerAccess access = case_access(scan, &f);
+        const RevenueCase revenue = revenue_case_of(&f, REVENUE_IN_PERIOD);
         if (!access.sees_value)
-                f.value = f.amount = f.lost_amount = f.erasure_value = (Real){ 0 };
-        if (f.account != 0)
+                f.value = (Real){ 0 };
+        if (access.sees_case && f.account != 0)
                 account_add_case(scan, row, &f);
-        return r < 0 ? r : ledger_add(&scan->group, revenue_case_of(&f, REVENUE_IN_PERIOD));
+        return group_add_case(scan, revenue, access.sees_value);
 }
 
 static int accounts_scan(Store *store, AccountScan *scan)
 {
-        CaseFilter filter = case_list_filter(scan->query, scan->arena);
-        filter.visible.hides_drills = filter.visible.hides_silent = true;
+        CaseFilter *filter = &scan->filter;
+        *filter = case_list_filter(scan->query, scan->arena);
+        filter->visible.hides_drills = filter->visible.hides_silent = true;
         /* case_row_visit() filters many owners faster than SQL does. */
-        if (filter.visible.owners.len >= FEW_OWNERS_BYTES)
-                filter.visible.owners = TEXT_NONE;
+        if (filter->visible.owners.len >= FEW_OWNERS_BYTES)
+                filter->visible.owners = TEXT_NONE;
         scan->owners = arena_array(scan->arena, OwnerAccess, OWNER_SLOTS);
         scan->unlinked.config = scan->query->config;
         int r = ledger_add_unlinked_erased_losses(&scan->unlinked, store);
         ledger_sort(&scan->unlinked);
         if (r >= 0)
-                r = store_scan_account_cases(store, &filter, case_row_visit, scan);
+                r = store_scan_account_cases(store, filter, case_row_visit, scan);
         if (r >= 0)
                 r = group_finish(scan);
         ledger_done(&scan->group);
+        ledger_done(&scan->valued);
         ledger_done(&scan->unlinked);
         return r;
 }

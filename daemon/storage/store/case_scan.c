@@ -385,18 +385,21 @@ int store_scan_cases(Store *store, const CaseFilter *filter, ScanVisitor visit_k
 /* clang-format on */
 _Static_assert(offsetof(AccountRow, fact) == 0, "for REVENUE_COLUMNS");
 ROW_TYPE(ACCOUNT_ROW, "account_row", AccountRow, ACCOUNT_COLUMNS);
-ROW_TYPE(ONE_ACCOUNT_ROW, "account_row", AccountRow, ACCOUNT_COLUMNS, { OF(AccountRow, customer) },
-         { OF(AccountRow, has_tasks) });
+/* These columns are not in the index case_group, which makes a scan several times slower. */
+ROW_TYPE(WIDE_ACCOUNT_ROW, "account_row", AccountRow, ACCOUNT_COLUMNS, { OF(AccountRow, customer) },
+         { OF(AccountRow, has_tasks) }, { OF(Fact, territory) });
 
 int store_scan_account_cases(Store *store, const CaseFilter *filter, ScanVisitor visit_case, void *userdata)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         Select s = { .sql = buffer_in(scratch) };
-        CaseFilter with_erased = *filter;
-        with_erased.account = 0;
-        select_put(&s, IN_PGSQL("SELECT * FROM (") "SELECT {account_row}", &with_erased,
-                   filter->account != 0 || recent_limit_for_unindexed_columns(filter) == WHOLE_TABLE ? ALL_ACCOUNTS
-                                                                                                     : 0);
+        const CaseFilter whole_groups = { .visible.hides_drills = filter->visible.hides_drills,
+                                          .visible.hides_silent = filter->visible.hides_silent };
+        select_put(&s, IN_PGSQL("SELECT * FROM (") "SELECT {account_row}", &whole_groups, ALL_ACCOUNTS);
+        if (filter->account == 0 && (filter->visible.owners.data || filter->visible.territory[0].data)) {
+                select_put(&s, " AND revenue_group IN (SELECT revenue_group", filter, 0);
+                buffer_put_char(&s.sql, ')');
+        }
         put_if_nonzero(
                 &s, " AND revenue_group = (SELECT revenue_group FROM cases WHERE account = ? AND account <> 0 LIMIT 1)",
                 filter->account);
@@ -404,7 +407,8 @@ int store_scan_account_cases(Store *store, const CaseFilter *filter, ScanVisitor
         /* OFFSET makes PostgreSQL finish each row before the sort. Otherwise it would sort the columns that the
          * subqueries need as well, or walk the index and fetch the cases at random. */
         buffer_put_literal(&s.sql, IN_PGSQL(" OFFSET 0) AS unsorted") " ORDER BY revenue_group, asked_at, number");
-        return select_visit(store, &s, filter->account != 0 ? &ONE_ACCOUNT_ROW : &ACCOUNT_ROW, visit_case, userdata);
+        const bool is_wide = filter->account != 0 || filter->visible.territory[0].data;
+        return select_visit(store, &s, is_wide ? &WIDE_ACCOUNT_ROW : &ACCOUNT_ROW, visit_case, userdata);
 }
 
 /* ---- responses and follow-ups ------------------------------------------------------------------------------------ */

@@ -1,5 +1,6 @@
-/* account_list.h - aggregates by account the cases that one reader may open. Other cases do not affect any count,
- * value or ordering. Drills, shadow and control cases are left out for everybody.
+/* account_list.h - aggregates by account the cases that one reader may open. The status and each case's share
+ * of the revenue are computed from all of the account's cases; other cases affect no count and not the value shown.
+ * Drills, shadow and control cases are left out for everybody.
  * Owns:    nothing; results are in the arena.
  * Errors:  those of the store.
  * Called:  on a reader connection, inside its transaction. */
@@ -19,8 +20,9 @@ typedef struct Account {
         /* The latest account value that the reader may see. With reports.value_per = "case", it is the sum over the
          * open cases. */
         Real value;
-        ValueClass status;
-        double sums[VALUE_CLASS_MAX]; /* The revenue kept, at risk and lost, as in a report over all time. */
+        ValueClass status; /* The same for every reader. */
+        /* The revenue kept, at risk and lost over all time: the shares of the cases whose value the reader may see. */
+        double sums[VALUE_CLASS_MAX];
         WallTime latest_at;
         Text owners[ACCOUNT_OWNERS_MAX]; /* The owners of the open cases. */
         uint8_t owner_count;

@@ -66,7 +66,8 @@ typedef struct AccountRow {
         CaseState state;
         WallTime call_by;   /* unset unless the case waits for a call */
         WallTime latest_at; /* the submission time of the case's newest response; unset if it has only one */
-        Text customer;      /* `customer` and `has_tasks` are set only if the filter names an account. */
+        /* `customer`, `has_tasks` and fact.territory are set only if the filter has an account or a visible territory. */
+        Text customer;
         bool has_tasks;
 } AccountRow;
 
@@ -102,7 +103,9 @@ int store_filter_selects_most_cases(Store *store, const CaseFilter *filter) MUST
 int store_owner_loads(Store *store, const CaseFilter *filter, Arena *arena, OwnerLoad **ret_rows) MUST_CHECK;
 /* Visits a CaseKey for each case, in no order. */
 int store_scan_cases(Store *store, const CaseFilter *filter, ScanVisitor visit_key, void *userdata) MUST_CHECK;
-/* Visits an AccountRow for each case that has an account or is erased, by revenue group and then the oldest first. */
+/* Visits an AccountRow for each case that has an account or is erased, by revenue group and then the oldest first.
+ * The filter's account, or else its visible owners and territory, select whole groups, so the visitor must check the
+ * reader's access to each case. */
 int store_scan_account_cases(Store *store, const CaseFilter *filter, ScanVisitor visit_case, void *userdata) MUST_CHECK;
 /* Lists the distinct owners, units and territories among the 5,000 most urgent open cases and the newest 5,000. */
 int store_case_facets(Store *store, const CaseFilter *filter, Arena *arena, CaseFacets **ret_rows) MUST_CHECK;

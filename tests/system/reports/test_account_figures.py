@@ -126,3 +126,24 @@ def test_an_erased_case_counts_for_its_account_without_being_listed_under_it(env
             assert store.execute("SELECT sum(value) FROM v_fact").fetchone() == (900,)
             assert not store.execute("SELECT 1 FROM sqlite_master AS s, pragma_table_info(s.name) AS c "
                                      "WHERE s.type = 'view' AND c.name LIKE '%revenue_group%'").fetchall()
+
+
+def test_every_reader_gets_the_same_status(env: Env) -> None:
+    company = with_values(env).start(complaint("Al", "ana", hours_ago=3, company="Globex", value=10000),
+                                     complaint("Bo", "ana", hours_ago=2, company="Globex", value=10000),
+                                     complaint("Cy", "ana", hours_ago=2, company="Initech", value=600),
+                                     complaint("Di", "dan", hours_ago=1, company="Initech", value=600))
+    for number, outcome in ((1, ("lost", "--amount", "400")), (2, ("recovered",)), (3, ("recovered",))):
+        company.ctl("contact", number, "--by", "ana")
+        company.ctl("close", number, "--by", "ana", "--outcome", *outcome)
+
+    def seen(name: str, who: str) -> list:
+        account = company.ctl("account", name, "--for", who)
+        assert {key: account[key] for key in company.ctl("accounts")[0]} in company.ctl("accounts", "--for", who)
+        return [account[key] for key in ("status", "case_count", "value", "kept", "at_risk", "lost")]
+
+    assert seen("Globex", "joe") == ["kept", 2, 10000, 9600, 0, 400]
+    assert seen("Globex", "otto") == ["kept", 2, None, None, None, None]
+    assert seen("Globex", "ines")[0] == "kept" and "Globex Lost" not in company.page("ines", "accounts").text
+    assert seen("Initech", "mia") == ["at_risk", 1, 600, 0, 600, 0]
+    assert seen("Initech", "joe") == ["at_risk", 1, 600, 0, 0, 0], "the other team's open case carries the value"
