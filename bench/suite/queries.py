@@ -190,6 +190,7 @@ def measure_accounts(b: Bench, is_shared: bool = False) -> Pair:
     spread = {"account": account, "revenue_group": f"-({account})", "value": "100 + below(100000)"}
     store_grow(daemon.client.store, 100 // b.divisor, TEAM | spread)
     return requests_time(b, daemon, is_shared, accounts=page(f"/accounts/{token('ines')}", b"Rep "),
+                         search=page(f"/accounts/{token('ines')}?search=zyzzyva", b"Accounts"),
                          by_value=page(f"/cases/{token('ines')}?sort=value", b"Rep "),
                          account=page(f"/account/{token('ines')}?key={1 + 1001 * 7919 % 20000}", b"Rep "))
 

@@ -5,9 +5,12 @@
 #include <stdlib.h>
 
 #include "base/beside.h"
+#include "base/number_set.h"
 #include "stats/ledger.h"
 #include "store/accounts.h"
 #include "text/mask.h"
+#include "text/search.h"
+#include "values/account_name.h"
 #include "values/customer_id.h"
 
 enum {
@@ -206,6 +209,53 @@ static int accounts_scan(Store *store, AccountScan *scan)
         return r;
 }
 
+typedef struct NameSearch {
+        TextSearch words;
+        Arena *scratch;
+        NumberSet keys; /* The keys of the names that match. */
+        size_t rows;
+} NameSearch;
+
+static int response_name_match(const void *row, void *userdata)
+{
+        const ResponseFields *response = row;
+        NameSearch *search = userdata;
+        if (++search->rows % ROWS_PER_YIELD == 0)
+                give_way();
+        arena_reset(search->scratch);
+        const Text name = account_name_in(response->fields, search->scratch);
+        const bool is_match = name.data && search_matches(&search->words, name, search->scratch);
+        const int64_t key = is_match ? account_key(name, search->scratch) : 0;
+        if (key != 0)
+                number_set_add(&search->keys, key);
+        return 0;
+}
+
+/* Removes the accounts whose name does not contain every word of the text. Only responses have the name, so this reads
+ * those of each account's first case, where account_name_load() finds it too. */
+static int accounts_filter_by_name(Store *store, Text text, Arena *arena, AccountList *list)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 14);
+        NameSearch search = { search_parse(text, arena), scratch };
+        Text whole = search_normalize(text, arena);
+        if (search.words.word_count == 0) /* Here "#12" is part of a name, not a case number. */
+                search.words = (TextSearch){ &whole, 1 };
+        Buffer numbers = buffer_in(arena);
+        JsonWriter w = json_writer(&numbers);
+        json_open(&w, '[');
+        for (size_t i = 0; i < list->count; i++)
+                json_put_integer(&w, list->items[i].first_case);
+        json_close(&w, ']');
+        const int r = store_scan_responses_of_cases(store, buffer_text(&numbers), response_name_match, &search);
+        size_t kept = 0;
+        for (size_t i = 0; i < list->count; i++)
+                if (number_set_has(&search.keys, list->items[i].key))
+                        list->items[kept++] = list->items[i];
+        list->count = kept;
+        number_set_done(&search.keys);
+        return r;
+}
+
 static int account_risk_rank(const Account *account)
 {
         return account->open > 0 ? 2 : account->status == VALUE_AT_RISK;
@@ -228,7 +278,9 @@ static int account_compare(const void *a, const void *b)
 int account_list(Store *store, const CaseQuery *query, Arena *arena, AccountList *ret)
 {
         AccountScan scan = { query, arena };
-        const int r = accounts_scan(store, &scan);
+        int r = accounts_scan(store, &scan);
+        if (r >= 0 && query->search.len > 0)
+                r = accounts_filter_by_name(store, query->search, arena, &scan.list);
         if (r < 0)
                 return r;
         if (scan.list.count > 1)

@@ -70,9 +70,13 @@ void command_accounts(Request *q, const AccountsArgs *a, Session *session, WallT
         CLEANUP(arena_freep) Arena *lists = arena_new(1 << 16);
         CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 14);
         const PageView p = page_view(q, session, now);
+        const CaseQuery query = { p.principal, p.config, { .now = now }, .search = text_trim(a->search) };
+        if (a->search.data && query.search.len == 0) {
+                (void)request_fail(q, ERROR_USAGE, "--search is empty; give a value, or leave it out");
+                return;
+        }
         AccountList list = { 0 };
-        int r = account_list(session_store(session), &(CaseQuery){ p.principal, p.config, { .now = now } }, lists,
-                             &list);
+        int r = account_list(session_store(session), &query, lists, &list);
         const size_t first = MIN_OF((size_t)a->skip, list.count);
         const size_t end = first + MIN_OF(row_limit_clamp(a->limit), list.count - first);
         json_open(&q->json, '[');

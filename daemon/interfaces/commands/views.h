@@ -93,7 +93,7 @@ static const char CASES[] =
 static const char ACCOUNTS[] =
         "{?data}        value       kept    at risk       lost  open  overdue  cases  status   account\n"
         "{*data}{value:>13}{kept:>11}{at_risk:>11}{lost:>11}{open:>6}{overdue:>9}{case_count:>7}  {status:7}  {account:log}\n{/}"
-        "{?about.is_cut}(showing the first {data:count}; use --limit N for more)\n{/}{;}no cases have an account\n{/}";
+        "{?about.is_cut}(showing the first {data:count}; use --limit N for more)\n{/}{;}no accounts found\n{/}";
 
 static const char ACCOUNT[] =
         "{*data}{account:log}{?value}: {value}{?currency} {currency}{/}{/}{?status}, {status}{/}\n"

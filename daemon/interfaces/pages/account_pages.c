@@ -84,8 +84,9 @@ int accounts_page(const PageView *p)
         int64_t page = 1, with_open = 0;
         if (given.len > 0 && (!text_integer(given, &page) || page < 1))
                 return listing_reject_filter_value(&(Listing){ *p }, TEXT("page"), given) ? 0 : -EINVAL;
-        int r = account_list(session_store(p->session), &(CaseQuery){ p->principal, p->config, { .now = p->now } },
-                             lists, &list);
+        const Text search = text_trim(web_parameter(p->q->arena, p->query, "search"));
+        const CaseQuery query = { p->principal, p->config, { .now = p->now }, .search = search };
+        int r = account_list(session_store(p->session), &query, lists, &list);
         if (r < 0)
                 return r;
         for (size_t i = 0; i < list.count; i++)
@@ -95,7 +96,7 @@ int accounts_page(const PageView *p)
         json_open(w, '{');
         json_members(w, J_INTEGER("total", total), J_INTEGER("with_open", with_open), J_INTEGER("pages", pages),
                      J_INTEGER("page_number", page), J_INTEGER("previous_page", page - 1),
-                     J_INTEGER("next_page", page < pages ? page + 1 : 0));
+                     J_INTEGER("next_page", page < pages ? page + 1 : 0), J_TEXT("search", search));
         if (total > 0)
                 r = accounts_write(p, list.items + (page - 1) * PAGE_ROWS, list.items + MIN_OF(page * PAGE_ROWS, total),
                                    scratch);

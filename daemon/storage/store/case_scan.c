@@ -420,6 +420,15 @@ ROW_TYPE(RESPONSE_FIELDS, "response_fields", ResponseFields, { OF(ResponseFields
 STATEMENT(SQL_SCAN_RESPONSES, SCAN, SELECT_FIELDS, .rows = &RESPONSE_FIELDS, .is_binary = true);
 STATEMENT(SQL_SCAN_CASE_RESPONSES, KEYED, SELECT_FIELDS " AND case_number = ?2", .rows = &RESPONSE_FIELDS);
 
+STATEMENT(SQL_SCAN_RESPONSES_OF_CASES, SCAN,
+          "SELECT {response_fields} FROM response WHERE case_number" AMONG(ITEMS("bigint")), .rows = &RESPONSE_FIELDS,
+          .is_binary = true);
+
+int store_scan_responses_of_cases(Store *store, Text numbers, ScanVisitor visit_key, void *userdata)
+{
+        return rows_visit(store->db, &SQL_SCAN_RESPONSES_OF_CASES, VALUES(V_TEXT(numbers)), visit_key, userdata);
+}
+
 STATEMENT(SQL_SCAN_LISTED, SCAN,
           "SELECT {response_fields} FROM (SELECT number, CAST(0 AS BIGINT) AS case_number, submitted_at, fields "
           "FROM promoter WHERE fields IS NOT NULL "

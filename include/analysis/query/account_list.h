@@ -54,7 +54,7 @@ typedef struct AccountDetails {
 } AccountDetails;
 
 /* Lists the accounts: those with open cases first, then others at risk, then the rest, each group by descending
- * value. Uses only principal, config and filter.now of the query. */
+ * value. Uses only principal, config, filter.now and search of the query; search is for words in the name. */
 int account_list(Store *store, const CaseQuery *query, Arena *arena, AccountList *ret) MUST_CHECK;
 /* Loads the account given by query->filter.account, with its cases and customers. Returns -ENOENT if it has no case
  * that the reader may open. */

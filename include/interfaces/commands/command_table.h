@@ -226,7 +226,9 @@
           ARG_LIMIT ARG_SKIP, \
           "show a person's work queue, most urgent first", .view = QUEUE, .is_filtered = true, \
           .route = { "queue", "getQueue", "Queue" }, .example = "ana") \
-        X(ACCOUNTS, "accounts", FIND, CLI | API, READ_CASES, READ, command_accounts, AccountsArgs, ARG_LIMIT ARG_SKIP ARG_FOR, \
+        X(ACCOUNTS, "accounts", FIND, CLI | API, READ_CASES, READ, command_accounts, AccountsArgs, \
+          ARG(TEXT, search, "TEXT", .about = "words in the account's name; letter case and accents are ignored") \
+          ARG_LIMIT ARG_SKIP ARG_FOR, \
           "list accounts by value at risk", .view = ACCOUNTS, .is_filtered = true, \
           .route = { "accounts", "listAccounts", "Account", .is_list = true }, .example = "--limit 10") \
         X(ACCOUNT, "account", FIND, CLI | API, READ_CASES, READ, command_account, AccountArgs, \

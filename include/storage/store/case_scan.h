@@ -113,6 +113,8 @@ int store_case_facets(Store *store, const CaseFilter *filter, Arena *arena, Case
 /* Visits a ResponseFields for each response of the case, or of all cases if case_number is 0. `since` may be unset. */
 int store_scan_responses(Store *store, int64_t case_number, WallTime since, ScanVisitor visit_key,
                          void *userdata) MUST_CHECK;
+/* The same for the cases in a JSON array of numbers. */
+int store_scan_responses_of_cases(Store *store, Text numbers, ScanVisitor visit_key, void *userdata) MUST_CHECK;
 /* These select the same fixed sample, of about one response in `step`. */
 bool response_is_sampled(int64_t number, int64_t step);
 int store_scan_sample(Store *store, int64_t step, WallTime since, ScanVisitor visit_key, void *userdata) MUST_CHECK;

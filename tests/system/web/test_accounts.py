@@ -93,3 +93,31 @@ def test_the_latest_complaint_is_the_newest_response(env: Env) -> None:
     company.start(complaint("Maria", "ana", "Cold.", 9, company="Sol"), complaint("Pablo", "ana", "Leaks.", 5, company="Sol"), newest)
     assert company.ctl("accounts")[0]["latest_at"][:19] == newest["submitted_at"][:19]
     assert "Still cold." in company.page("ana").follow("Accounts").text
+
+
+def test_accounts_are_searched_by_name(env: Env) -> None:
+    company = company_with_accounts(env)
+
+    def found(text: str, *words: str) -> list[str]:
+        return [row["account"] for row in company.ctl("accounts", "--search", text, *words)]
+
+    assert found("RESIDENCE") == found("nord sol") == found("ésid") == [SOL] and found("ltd") == ["Secret Ltd", "Kept Ltd"]
+    assert found("ltd", "--for", "ana") == found("ltd", "--skip", "1") == ["Kept Ltd"] and found("Maria") == found("%") == []
+    assert "no accounts" in company.output("accounts", "--search", "Maria")
+    with pytest.raises(CtlError, match="empty"):
+        found(" ")
+    assert [row["account"] for row in System(company.listen, token_of("south")).ask("accounts?search=ltd").said] == ["Secret Ltd"]
+    page = company.page("joe", "accounts", "search=ltd").text
+    assert "Kept Ltd" in page and "Secret" not in page and "Sol" not in page
+    assert "No accounts match your search." in company.page("joe", "accounts", "search=secret").text
+    assert company.page("joe", "accounts", "search=").text == company.page("joe", "accounts").text
+    assert company.page("joe", "accounts", "search=%FF%00").status in (200, 400)
+
+
+def test_the_pager_keeps_the_search(env: Env) -> None:
+    company = Company(env)
+    company.files["sources.d/survey.conf"]["source.max_age"] = "1 hour"        # no alerts
+    company.start(*(complaint(f"c{i}", "ana", hours_ago=5, company=f"A&B #{i}" if i < 52 else f"Other {i}") for i in range(55)))
+    second = company.page("ana", "accounts", "search=a%26b").follow("Next page").text
+    assert second.count("A&B") == 2 and "Other" not in second
+    assert [row["account"] for row in company.ctl("accounts", "--search", "#51")] == ["A&B #51"]
