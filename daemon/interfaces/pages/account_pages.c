@@ -195,7 +195,9 @@ int page_account_write(const PageView *p, const Case *c)
         CaseFilter filter =
                 case_list_filter(&(CaseQuery){ p->principal, p->config, { .account = c->account } }, p->q->arena);
         /* A link may open this case to a user who cannot list any of the account's cases. */
-        int r = store_case_exists(store, &filter);
+        CaseFilter listed = filter;
+        listed.visible.hides_drills = listed.visible.hides_silent = true;
+        int r = store_case_exists(store, &listed);
         if (r <= 0)
                 return r;
         int64_t *open, others = 0;

@@ -1,6 +1,7 @@
 /* case_row.c - writes one case as a list row, for any page. */
 #include "page_parts.h"
 #include "text/grapheme.h"
+#include "values/account_name.h"
 
 enum {
         NAME_CHARACTERS = 80,
@@ -72,6 +73,17 @@ static Text status_label(const PageView *p, const ListRow *row)
                                                 : row->status;
 }
 
+int64_t page_account_link_key(const PageView *p, const Case *c, Text name, Arena *scratch)
+{
+        const bool is_listed = !c->is_drill && c->mode != MODE_SHADOW && c->mode != MODE_CONTROL;
+        if (!is_listed || c->account == 0 || account_key(name, scratch) != c->account)
+                return 0;
+        Principal reader = p->principal;
+        reader.has_counted_cases = false;
+        const Case of_owner = { .owner = c->owner, .territory = c->territory };
+        return access_decide(&reader, OPERATION_READ_CASES, &of_owner) == ACCESS_NONE ? 0 : c->account;
+}
+
 int list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scratch)
 {
         JsonWriter *w = &p->q->json;
@@ -85,6 +97,7 @@ int list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scra
                      J_TEXT("score", wording_score(scratch, p->eyes.language, &p->config->rules, &row->response)),
                      J_TEXT("answered", page_time(p, row->submitted_at)), J_BOOL("may_quote", row->may_quote),
                      J_TEXT("responded", page_time(p, row->response.submitted)));
+        json_field_integer(w, "account_key", row->is_masked ? 0 : page_account_link_key(p, c, row->account, scratch));
         if (!row->is_masked)
                 json_members(
                         w, J_INTEGER("number", c->number), J_TEXT("token", page_listed_token(p, c)),

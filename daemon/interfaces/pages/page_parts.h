@@ -33,6 +33,9 @@ int improvements_page(const PageView *p) MUST_CHECK;
 /* Initializes a Listing with the filters in the URL (list_pages.c). Returns false after failing the request. */
 bool listing_init_from_url(const PageView *p, bool lists_comments, Listing *ret);
 bool page_can_reassign(const PageView *p, const Case *c);
+/* Returns the key for a link from this account name to its page, for part-account-name.html, or 0 if the case does not
+ * let the user open that page. Access to this one case, as a link or a task gives it, is not enough. */
+int64_t page_account_link_key(const PageView *p, const Case *c, Text name, Arena *scratch);
 int list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scratch) MUST_CHECK;
 /* Adds the customer's preferred time for the call, if the case is open, for part-row-wish.html (case_row.c). */
 int page_call_preference_write(const PageView *p, const Case *c, Arena *scratch) MUST_CHECK;

@@ -105,7 +105,8 @@ static int row_write(const PageView *p, const WorkRow *row)
         json_open(w, '{');
         json_members(w, J_INTEGER("number", c->number), J_TEXT("token", page_token(p, c, c->sequence)),
                      J_TEXT("customer", c->unit.data ? c->unit : s.values[WORDING_CUSTOMER_FIRST]),
-                     J_TEXT("account", s.values[WORDING_ACCOUNT]), J_TEXT("score", s.values[WORDING_SCORE]));
+                     J_TEXT("account", s.values[WORDING_ACCOUNT]), J_TEXT("score", s.values[WORDING_SCORE]),
+                     J_INTEGER("account_key", page_account_link_key(p, c, s.values[WORDING_ACCOUNT], scratch)));
         page_work_kind_and_due_write(p, item, c);
         json_members(w, J_TEXT("what", page_work_excerpt(item, scratch)),
                      J_TEXT("who", text_equal(item->who, p->reader->id) ? TEXT_NONE : page_name(p, item->who)));

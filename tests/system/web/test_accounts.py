@@ -121,3 +121,18 @@ def test_the_pager_keeps_the_search(env: Env) -> None:
     second = company.page("ana", "accounts", "search=a%26b").follow("Next page").text
     assert second.count("A&B") == 2 and "Other" not in second
     assert [row["account"] for row in company.ctl("accounts", "--search", "#51")] == ["A&B #51"]
+
+
+def test_an_accounts_name_links_to_its_page_for_those_who_may_open_it(env: Env) -> None:
+    company = company_with_accounts(env)
+
+    def linked(who: str, route: str) -> set[str]:
+        page = company.page(who, route)
+        links = [link for link in page.links if "/account/" in link.attributes["href"]]
+        assert all(page.open(link).status == 200 for link in links)
+        return {link.attributes["href"].split("key=")[1] for link in links}
+
+    assert "Open commitments" in company.page("ana", "cases").follow("Kept Ltd").text
+    assert len(linked("ana", "cases")) == len(linked("ana", "me")) == 2, "n/a is no account"
+    assert len(linked("otto", "cases")) == 5, "a shadow case has no account page"
+    assert linked("joe", "feedback") and not linked("pam", "feedback"), "a masked comment has no link"
