@@ -4,6 +4,7 @@
 #include "calendar/date.h"
 #include "commands/lists.h"
 #include "config/taxonomy.h"
+#include "query/territory_filter.h"
 #include "report/period.h"
 #include "report/reach.h"
 #include "report/summary.h"
@@ -194,11 +195,30 @@ static Text filter_value_canonicalize(const Listing *l, FilterId id, Text value)
         return value;
 }
 
+/* A row of territories.csv, or one of its items, selects the cases that match the row. Any other name is compared with
+ * the cases' own territories. */
+static bool territory_filter_apply(Listing *l)
+{
+        const PageView *p = &l->view;
+        const Roster *roster = &p->config->roster;
+        const Text name = l->values[FILTER_TERRITORY];
+        CaseFilter *filter = &l->query.filter;
+        if (!name.data)
+                return true;
+        const Text row = text_is(name, FILTER_UNSET) ? TEXT_NONE : territory_filter_row(roster, name, p->now);
+        filter->territory[0] = name;
+        filter->territory[1] = row.data ? row : name;
+        if (!row.data)
+                return true;
+        const int r = territory_filter_resolve(session_store(p->session), roster, row, p->now, p->q->arena,
+                                               &filter->territories);
+        return store_answered(p->q, p->session, r);
+}
+
 /* Normalizes and validates the filter values, and fills the query. A page's empty values are ignored, because a
  * form also sends its empty fields. In a script, an empty value is probably an unset variable. */
 static bool filters_read(Listing *l)
 {
-        const Roster *roster = &l->view.config->roster;
         Text *values = l->values;
         CaseFilter *filter = &l->query.filter;
         unsigned chosen[FILTER_MAX];
@@ -217,9 +237,6 @@ static bool filters_read(Listing *l)
         l->query.scope = (ScopeFilter)chosen[FILTER_SCOPE];
         filter->owner = values[FILTER_OWNER];
         filter->unit = values[FILTER_UNIT];
-        filter->territory[0] = values[FILTER_TERRITORY];
-        if (filter->territory[0].data)
-                filter->territory[1] = roster_canonical_territory(roster, filter->territory[0]);
         filter->department = values[FILTER_DEPARTMENT];
         filter->source = values[FILTER_SOURCE];
         filter->customer = values[FILTER_CUSTOMER];
@@ -234,7 +251,7 @@ static bool filters_read(Listing *l)
                 return filter_reject(l, FILTER_ACCOUNT, TEXT_NONE);
         if (values[FILTER_ACCOUNT].data)
                 filter->account = account_key(values[FILTER_ACCOUNT], l->view.q->arena) ?: -1;
-        return period_filter_apply(l) && topic_filter_apply(l);
+        return period_filter_apply(l) && topic_filter_apply(l) && territory_filter_apply(l);
 }
 
 static bool customer_id_resolve(Listing *l)
@@ -254,7 +271,10 @@ static bool token_scope_check(const Listing *l)
         const Principal *p = &l->query.principal;
         const CaseFilter *f = &l->query.filter;
         Case example = { .owner = f->owner.data ? f->owner : p->person, .territory = p->territory };
-        if (f->territory[0].data && !text_equal(f->territory[0], p->territory))
+        /* A token may name the row of its own territory. case_list_filter() still limits it to that territory. */
+        const Text own_row = roster_retained_territory(&l->view.config->roster, p->territory, f->now, f->now);
+        const bool is_own_row = f->territories && text_equal(own_row, f->territory[1]);
+        if (f->territory[0].data && !text_equal(f->territory[0], p->territory) && !is_own_row)
                 example.territory = f->territory[1];
         return p->kind != PRINCIPAL_TOKEN || access_decide(p, OPERATION_READ_CASES, &example) != ACCESS_NONE ||
                request_fail(l->view.q, ERROR_FORBIDDEN,

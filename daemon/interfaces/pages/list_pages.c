@@ -181,6 +181,9 @@ static int filters_write(const Listing *l)
         const int count = store_case_facets(session_store(l->view.session), &filter, arena, &facets);
         if (count < 0)
                 return count;
+        for (int i = 0; i < count; i++) /* The drop-down list offers rows of territories.csv, not postcodes. */
+                facets[i].territory = roster_retained_territory(&l->view.config->roster, facets[i].territory,
+                                                                l->view.now, l->view.now);
         json_field_open(w, "filters", '{');
         for (FilterId id = 0; id < FILTER_MAX; id++)
                 json_field_text(w, FILTER_KINDS[id].name, l->values[id]);

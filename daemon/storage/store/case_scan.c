@@ -97,7 +97,24 @@ static bool includes_closed(const CaseFilter *f)
 static bool uses_territory_index(const CaseFilter *f)
 {
         const bool names_territory = f->territory[0].data && !text_is(f->territory[0], FILTER_UNSET);
-        return names_territory && !has_few_owners(f) && includes_closed(f);
+        const bool is_narrow = !f->territories || f->territories->is_narrow;
+        return names_territory && is_narrow && !has_few_owners(f) && includes_closed(f);
+}
+
+static void territory_set_put(Select *s, const TerritorySet *set, bool is_by_index)
+{
+        buffer_put_literal(&s->sql, " AND territory IS NOT NULL");
+        put_if_present(s,
+                       is_by_index ? " AND (territory IN (" ITEMS("text") "))" IN_PGSQL(" IS TRUE")
+                                   : " AND " IS_LISTED("territory", "text"),
+                       set->values);
+        if (!set->dated_values.data)
+                return;
+        buffer_put_literal(&s->sql, " AND ((CASE");
+        for (size_t i = 0; i < set->change_count; i++)
+                buffer_putf(&s->sql, " WHEN asked_at < %lld THEN '%zu:'", (long long)set->changes[i].us, i);
+        buffer_putf(&s->sql, " ELSE '%zu:' END || territory)", set->change_count);
+        put_if_present(s, " IN (" ITEMS("text") "))" IN_PGSQL(" IS TRUE"), set->dated_values);
 }
 
 static void conditions_put(Select *s, const CaseFilter *f, bool is_by_number)
@@ -131,7 +148,10 @@ static void conditions_put(Select *s, const CaseFilter *f, bool is_by_number)
                 sql_put(s, " AND resolve_by < ?", (BoundValue)V_INTEGER(f->now.us));
         put_if_present(s, " AND owner = ?", f->owner);
         name_condition_put(s, UNIT, f->unit, TEXT_NONE);
-        name_condition_put(s, "territory", f->territory[0], f->territory[1]);
+        if (f->territories)
+                territory_set_put(s, f->territories, !is_by_number && uses_territory_index(f));
+        else
+                name_condition_put(s, "territory", f->territory[0], f->territory[1]);
         put_if_present(s, " AND department = ?", f->department);
         if (text_starts(f->source, TEXT("!")))
                 put_if_present(s, " AND source NOT IN (SELECT number FROM name WHERE text = ?)",
@@ -359,6 +379,20 @@ int store_case_facets(Store *store, const CaseFilter *filter, Arena *arena, Case
         select_put(&s, " UNION SELECT {case_facets}", filter, FACET_CASES);
         const Statement statement = select_compose(store, &s, "", &CASE_FACETS);
         return rows_find(store->db, &statement, s.values, arena, ret_rows);
+}
+
+/* SQLite jumps from one territory to the next in the index, instead of reading an entry for each case. */
+ROW_TYPE(CASE_TERRITORY, "case_territory", CaseFacets, { OF(CaseFacets, territory) });
+STATEMENT(SQL_SCAN_TERRITORIES, SCAN,
+          EITHER("WITH RECURSIVE seen (territory) AS (SELECT min(territory) FROM cases WHERE territory IS NOT NULL "
+                 "UNION ALL SELECT (SELECT min(c.territory) FROM cases AS c WHERE c.territory > seen.territory) "
+                 "FROM seen WHERE territory IS NOT NULL) SELECT {case_territory} FROM seen",
+                 "SELECT DISTINCT {case_territory} FROM cases") " WHERE territory IS NOT NULL",
+          .rows = &CASE_TERRITORY);
+
+int store_scan_territories(Store *store, ScanVisitor visit_facets, void *userdata)
+{
+        return rows_visit(store->db, &SQL_SCAN_TERRITORIES, NULL, visit_facets, userdata);
 }
 
 ROW_TYPE(CASE_KEY, "case_key", CaseKey, { OF(CaseKey, number) }, { AS(URGENCY, CaseKey, urgency) },

@@ -206,7 +206,7 @@
               .about = "open: not closed; waiting: not contacted; overdue: waiting past the deadline; unresolved: contacted, " \
                        "and past the resolution deadline") \
           ARG(UNIT, unit, "NAME", .about = "only cases in this unit") \
-          ARG(TEXT, territory, "T", .about = "only cases in this territory") \
+          ARG(TEXT, territory, "T", .about = "only cases in this territory: a row of territories.csv, one of its items, or a full postcode") \
           ARG(TEXT, department, "NAME", .about = "only cases about this department") \
           ARG(TEXT, severity, "LEVEL", .choices = "low|normal|high|critical", .about = "only cases with this severity") \
           ARG(TEXT, source, "NAME", .about = "only cases from this source, such as staff-entry; !NAME excludes a " \

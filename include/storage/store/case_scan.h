@@ -25,6 +25,17 @@ typedef enum StateFilter {
         STATE_FILTER_MAX,
 } StateFilter;
 
+/* The stored territories that belong to a row of territories.csv. See query/territory_filter.h. */
+typedef struct TerritorySet {
+        Text values;    /* a JSON array */
+        bool is_narrow; /* They are a small part of all stored territories. */
+        /* If a territory has belonged to the row only at times, `changes` divides time into periods, in ascending order.
+         * `dated_values` is then a JSON array of "PERIOD:TERRITORY", with periods counted from 0. */
+        const WallTime *changes;
+        size_t change_count;
+        Text dated_values;
+} TerritorySet;
+
 /* A member that is zero or absent does not filter. A new one needs a line in conditions_put(), and is fast if its column is
  * in the index case_list. */
 typedef struct CaseFilter {
@@ -33,6 +44,7 @@ typedef struct CaseFilter {
         Text owner, unit, department, customer, cause;
         Text source; /* A leading "!" selects all other sources. */
         Text territory[2];    /* as it was written, and as territories.csv spells it */
+        const TerritorySet *territories; /* If set, it is compared instead of `territory`, which names it. */
         unsigned severities;  /* a bit for each Severity */
         WallTime from, until; /* A half-open range for the time of the first response. */
         int64_t before;       /* only lower case numbers */
@@ -109,6 +121,8 @@ int store_scan_cases(Store *store, const CaseFilter *filter, ScanVisitor visit_k
 int store_scan_account_cases(Store *store, const CaseFilter *filter, ScanVisitor visit_case, void *userdata) MUST_CHECK;
 /* Lists the distinct owners, units and territories among the 5,000 most urgent open cases and the newest 5,000. */
 int store_case_facets(Store *store, const CaseFilter *filter, Arena *arena, CaseFacets **ret_rows) MUST_CHECK;
+/* Visits a CaseFacets, of which only the territory is set, for each distinct territory of all cases. */
+int store_scan_territories(Store *store, ScanVisitor visit_facets, void *userdata) MUST_CHECK;
 
 /* Visits a ResponseFields for each response of the case, or of all cases if case_number is 0. `since` may be unset. */
 int store_scan_responses(Store *store, int64_t case_number, WallTime since, ScanVisitor visit_key,
