@@ -229,6 +229,15 @@ int store_case_mark_history(Store *store, int64_t number)
         return statement_run(store->db, &SQL_CASE_MARK_HISTORY, NULL, VALUES(V_INTEGER(number)));
 }
 
+STATEMENT(SQL_CASE_IS_HISTORY, KEYED, "SELECT 1 FROM cases WHERE number = ? AND " IS_HISTORY);
+
+int store_case_is_history(Store *store, int64_t number)
+{
+        int64_t found;
+        const int r = number_find(store->db, &SQL_CASE_IS_HISTORY, VALUES(V_INTEGER(number)), 0, &found);
+        return r < 0 ? r : (int)found;
+}
+
 STATEMENT(SQL_CONTACT_SAMPLE, KEYED, "UPDATE cases SET sampled_at = ?, confirmation = " N_CONFIRMATION_ASKED
           " WHERE number = ?");
 

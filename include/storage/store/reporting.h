@@ -27,6 +27,7 @@ int store_confirmation(Store *store, int64_t number) MUST_CHECK;
 /* Records that a too-old case is from before its source's first start. Nobody could have met its first deadline, so
  * reports leave that out. The mark has no effect once the case has become live without a contact. */
 int store_case_mark_history(Store *store, int64_t number) MUST_CHECK;
+int store_case_is_history(Store *store, int64_t number) MUST_CHECK; /* Returns 1 or 0. */
 
 /* What an erasure by a release up to 0.6.0 has left on a case. Stored as value_repeats. */
 typedef enum ValueMark {

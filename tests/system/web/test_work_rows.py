@@ -56,3 +56,12 @@ def test_the_menu_is_one_row_and_the_search_is_on_the_first_screen(env, language
             assert browser("evaluate", "document.querySelector('header.site [name=search]').getBoundingClientRect().bottom") < 80
     assert company.page("joe", "board").submit(search="marta").customers() == ["Marta"]
     assert len(company.page("joe", "cases").controls("search")) == 1
+
+
+def test_imported_history_has_no_call_deadline(env):
+    company = Company(env)
+    company.files["sources.d/survey.conf"]["source.max_age"] = "7 days"
+    company.start(complaint("Olga", "ana", hours_ago=30 * 24), complaint("Lena", "ana", hours_ago=5 * 24))
+    assert "Call was due by" in company.page("ana", "cases", "search=Lena").text
+    listed = company.page("ana", "cases", "search=Olga")
+    assert not re.search("was due by|verdue since|Call by", listed.text + listed.follow("Olga").text)
