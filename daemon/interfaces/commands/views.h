@@ -25,9 +25,12 @@
 #define MESSAGE_LABEL(is_early) \
         "{?message=claimed}owner-changed{;}{?message=window-missed}{?" is_early "}escalation{;}{message}{/}{;}" MESSAGE_NAME "{/}{/}"
 
+#define HOLD_REASON \
+        "{?held=storm}, held for grouping{/}{?held=rate-limit}, held by the rate limit{/}{?held=morning}, held for the daily summary{/}"
+
 #define DELIVERY_LINE \
         "  {delivery:>5} {due_at:time} {<14}" MESSAGE_LABEL("early") "{/} {recipient:person=10} {channel:12} {state}{?case} #{case}{/}" \
-        "{?list}, in list {list}{/}{?held!=no}, held ({held}){/}{?delay_seconds>59}, after {delay_seconds:clock}{/}" \
+        "{?list}, in list {list}{/}" HOLD_REASON "{?delay_seconds>59}, after {delay_seconds:clock}{/}" \
         "{?attempts>1}, {attempts} attempts{/}{?state!=accepted}{?detail}, {detail:prose}{/}{/}{?next_at}, next {next_at:time}{/}\n" \
         MESSAGE_FOOTNOTE
 
