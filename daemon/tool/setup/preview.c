@@ -200,7 +200,7 @@ static void alert_and_routing_warnings_add(Previewer *x, const SourcePlan *plan)
                 buffer_putf(&p->warnings,
                             "%zu of %zu sampled responses would go to %s because of an unknown territory%s%s\n",
                             x->unrouted, x->sample->count - p->ignored,
-                            plan->name.data ? "a later route's owner" : "--rep",
+                            plan->name.data ? "a later route's owner" : "the catch-all rep",
                             x->unknown_territory.data ? ", such as " : "",
                             sample_example_text(x->sample->arena, x->unknown_territory));
         if (x->customer_count == 1 && x->with_customer - p->repeated >= 3)

@@ -58,7 +58,7 @@ def test_unknown_territories_go_to_somebody_who_has_a_manager(env: Env) -> None:
         (PEOPLE, ("--rep", "Ben <B@shop.org>", "--manager", "Joe Marsh"), "ben"),
     ):
         trial = Trial(env, records, "--territory", "zip", *tables(env.folder, people), *options)
-        assert "4 of 8 sampled responses would go to --rep because of an unknown territory, such as 99999" in trial.warnings, trial.text
+        assert "4 of 8 sampled responses would go to the catch-all rep because of an unknown territory, such as 99999" in trial.warnings, trial.text
         results = ctl("map", "test", "-c", trial.etc, "survey", trial.file)
         assert [result["owner"] for result in results[:4]] == ["ana", "ben", catch_all, catch_all]
         assert 'operators = [ "joe" ]' in (trial.etc / "closedloopd.conf").read_text()
