@@ -388,6 +388,21 @@ static void amounts_attach(Listing *l)
         }
 }
 
+/* Takes the figures from the report's row for this week, month or year. The row's own cases decide whether its losses are
+ * hidden, and these differ from the listed cases. */
+static int listed_row_compute(Listing *l, FigureQuery query, FigureTable *table)
+{
+        const PageView *p = &l->view;
+        query.by[0] = query.scope;
+        query.scope = BY_NOTHING;
+        query.scopes_by_loss_date = false;
+        const int r = figures_make(session_store(p->session), p->config, &query, p->q->arena, table);
+        for (size_t i = 0; r >= 0 && i < table->by[0].count; i++)
+                if (text_equal(table->by[0].items[i].name, query.name))
+                        l->figures = &table->by[0].items[i];
+        return r;
+}
+
 /* Computes the figure that a page shows above its cases, unless a filter that reports lack has narrowed the list. */
 static int listed_figure_compute(Listing *l, const FigureQuery *query)
 {
@@ -401,6 +416,8 @@ static int listed_figure_compute(Listing *l, const FigureQuery *query)
         if (!is_wanted)
                 return 0;
         FigureTable *table = arena_new_of(p->q->arena, FigureTable);
+        if (query->scopes_by_loss_date)
+                return listed_row_compute(l, *query, table);
         FigureQuery total = *query;
         total.skips_revenue = !subset_is_money(l->subset);
         l->figures = &table->all;
@@ -437,6 +454,7 @@ static bool figure_filter_apply(Listing *l)
                 query.under = p->principal.teams;
         query.field = query.scope == BY_FIELD ? grouping : TEXT_NONE;
         query.reader = figure_reader_of(&p->principal);
+        query.scopes_by_loss_date = query.scope >= BY_WEEK && subset == (Subset)FIGURE_LOST_IN_PERIOD;
         l->subset = subset;
         if (!figure_access_check(l, &query, subset) ||
             !store_answered(p->q, p->session, figure_cases_select(l, &query, subset)) ||

@@ -580,7 +580,8 @@ static int revenue_collect(Counting *k, Fact f, const Fact *then, RevenueRole ro
         RevenueCase c = fact_revenue(then, role, wall_sub(q->now, q->ago));
         if (k->config->reports.value == FIELD_ID && isnan(c.value) && isnan(c.amount) && c.class != VALUE_LOST)
                 return 0; /* without values, it neither gets nor takes anything */
-        f.asked_at = role == REVENUE_IN_PERIOD ? f.asked_at : c.lost_at;
+        if (role != REVENUE_IN_PERIOD || (q->scopes_by_loss_date && c.class == VALUE_LOST))
+                f.asked_at = c.lost_at;
         f.account = c.is_erased && q->scope == BY_ACCOUNT ? k->account : f.account; /* see erased_cases_place() */
         c.is_counted = role != REVENUE_PRIOR_LOSS && is_under(k, &q->under, f.rep) && case_name(k, &f);
         c.is_readable = is_readable(k, &f);

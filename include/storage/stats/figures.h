@@ -94,6 +94,7 @@ typedef struct FigureQuery {
         bool with_numbers;          /* fill FigureTable.numbers */
         bool with_varying;          /* fill FigureTable.varying */
         bool skips_revenue;         /* the sums of money stay empty */
+        bool scopes_by_loss_date;   /* A scope of a week, month or year selects lost cases by the date of the loss. */
         Grouping by[GROUPINGS_MAX]; /* Each grouping is independent, and all are computed in one scan. */
         FactTest includes;          /* Filters the cases. It gets their fields if `field` is set. NULL accepts all. */
         const void *userdata;
