@@ -240,6 +240,9 @@ int pilot_return_words(Store *store, const Config *config, const FigureQuery *qu
 {
         PilotSheet s = { arena, NULL, config, *notation };
         const Zone *zone = s.config->zone;
+        *ret = TEXT_NONE;
+        if (config->reports.hides_kept) /* Both sentences qualify that figure. */
+                return 0;
         *ret = WORDS(&s, PHRASE("Some of the revenue kept would have been kept even without a call."));
         if (!s.config->pilot.is_on || query->under.count || query->scope ||
             wall_since(query->until, query->from).us < 27 * SPAN_DAY.us)
