@@ -123,6 +123,27 @@ void list_export_begin(const Listing *l, Buffer *out, ListExport *ret)
         spreadsheet_end_row(&s);
 }
 
+/* A case that a report counts for the user's team has a row even if it has left that team, so that the rows add up. */
+static void moved_case_row_write(Spreadsheet *s, const ListExport *export, const CaseHit *hit)
+{
+        enum {
+                STATUS_COLUMN = 4
+        };
+        const size_t columns = COUNT_OF(RESPONSE_HEADINGS) + COUNT_OF(CASE_HEADINGS) + export->label_count + 1;
+        spreadsheet_put_number(s, (double)hit->number, 0);
+        while (s->column < columns + export->has_amounts) {
+                if (s->column == STATUS_COLUMN)
+                        spreadsheet_put_phrase(s, PHRASE("the case is now assigned to someone else"));
+                else
+                        spreadsheet_put_text(s, TEXT_NONE);
+        }
+        if (export->has_shares) {
+                spreadsheet_put_number(s, hit->counted, 0);
+                spreadsheet_put_number(s, (double)hit->counted_of, 0);
+        }
+        spreadsheet_end_row(s);
+}
+
 int list_export_rows(const PageView *p, ListExport *export, size_t max, Buffer *out)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 16);
@@ -131,7 +152,10 @@ int list_export_rows(const PageView *p, ListExport *export, size_t max, Buffer *
                 ListRow row;
                 give_way();
                 arena_reset(scratch);
-                const int r = list_row_load(p, &export->hits[export->written++], scratch, &row);
+                const CaseHit *hit = &export->hits[export->written++];
+                const int r = list_row_load(p, hit, scratch, &row);
+                if (r == -ENOENT && export->has_counted_cases && !export->lists_comments)
+                        moved_case_row_write(&s, export, hit);
                 if (r == -ENOENT)
                         continue;
                 if (r < 0)

@@ -167,10 +167,12 @@ class Audit:
             self.expect("export", row[heading] and abs(Decimal(row[heading]) - value) <= tolerance, row["Name"], number, row[heading])
 
     def exported_cases(self, listed: Page) -> list[Row]:
-        """A case that has moved to another team still counts in the manager's report, but the manager may no longer read it.
+        """A case that has moved to another team still counts in the manager's report, but its row has no amount.
         The director's list supplies these cases, so that the sum can be checked exactly."""
         cases = spreadsheet(listed.follow("Export CSV").body)
-        if self.who == MANAGER and len(cases) < listed.total:
+        self.expect("list rows", len(cases) == listed.total, listed.url, len(cases), listed.total)
+        if "Included in the total" in cases[0] and any(not case["Owner"] for case in cases):
+            cases = [case for case in cases if case["Owner"]]
             team = {row["name"] for row in self.company.people.values() if row.get("unit") == MANAGERS_UNIT}
             query = urlsplit(listed.url).query.replace("group=account%3D&", "")      # the manager's row "none" has all moved cases
             whole = self.company.page(DIRECTOR, "cases", f"{query}&unit={MANAGERS_UNIT}&export")
