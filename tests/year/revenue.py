@@ -28,18 +28,15 @@ def with_revenue(rows, losses, start, end):
     def of_account(x, how):
         return x.groupby(f.holder).transform(how)
 
-    def taken_by(which):
-        return f.holder.map(losses[which].groupby("holder").amount.sum()).fillna(0)
-
     value = of_account(f.value.where(kind.notna() & ~is_new), "last").fillna(of_account(f.value, "last"))
     others = kind.notna() & (kind != "lost") & ~is_new
-    room, worth = value, value * 0
-    for taken, claims in ((taken_by(losses["at"] < start), (kind == "lost") & ~is_new),
-                          (taken_by((losses["at"] >= start) & (losses.asked_at_us < start)), (kind == "lost") & is_new), (0, others)):
-        room = (room - taken).clip(lower=0)
-        claimed = of_account(amount.where(claims), "sum")
-        worth = worth.mask(claims & amount.notna(), amount * (room / claimed).clip(upper=1))
-        room = (room - claimed).clip(lower=0)
+    in_order = losses.sort_values("at")
+    taken_before = f.number.map(in_order.groupby("holder").amount.cumsum() - in_order.amount)
+    worth = (value * 0).mask((kind == "lost") & amount.notna(), np.minimum(amount, (value - taken_before).clip(lower=0)))
+    room = (value - f.holder.map(losses.groupby("holder").amount.sum()).fillna(0)).clip(lower=0)
+    claimed = of_account(amount.where(others), "sum")
+    worth = worth.mask(others & amount.notna(), amount * (room / claimed).clip(upper=1))
+    room = (room - claimed).clip(lower=0)
 
     deciding = of_account(kind, "last").mask(of_account(f.outcome.isna(), "any"), "at risk")
     decides = others & (kind == deciding) & ~f.holder.isin(losses.holder)

@@ -98,19 +98,19 @@ static double amount_capped_pro_rata(double amount, double sum, double left)
         return sum > left ? amount * left / sum : amount;
 }
 
-/* Sets the worth of the round's losses with this role, and returns what is left. Losses without an amount share what
+/* Sets the worth of the round's losses that were recorded at this time, and returns what is left. Losses without an amount share what
  * those with one leave. */
-static double losses_allocate_value(CaseRange round, RevenueRole role, double left)
+static double losses_allocate_value(CaseRange round, WallTime at, double left)
 {
         double sum = 0, wholes = 0;
         EACH_CASE (c, round)
-                if (is_counted_loss(c) && c->role == role) {
+                if (is_counted_loss(c) && c->lost_at.us == at.us) {
                         sum += fmax(c->amount, 0);
                         wholes += isnan(c->amount) ? 1 : 0;
                 }
         const double rest = fmax(left - sum, 0);
         EACH_CASE (c, round) {
-                if (!is_counted_loss(c) || c->role != role || isnan(c->worth))
+                if (!is_counted_loss(c) || c->lost_at.us != at.us || isnan(c->worth))
                         continue;
                 if (isnan(c->amount))
                         c->worth = isinf(rest) ? 0 : rest / wholes;
@@ -118,6 +118,17 @@ static double losses_allocate_value(CaseRange round, RevenueRole role, double le
                         c->worth = amount_capped_pro_rata(c->amount, sum, left);
         }
         return wholes > 0 ? 0 : rest;
+}
+
+/* Losses take the value in the order in which they were recorded, so that a later one never changes an earlier period.
+ * Returns WALL_NEVER if there is no further loss. */
+static WallTime next_loss_time(CaseRange round, WallTime after)
+{
+        WallTime next = WALL_NEVER;
+        EACH_CASE (c, round)
+                if (is_counted_loss(c) && c->lost_at.us > after.us && c->lost_at.us < next.us)
+                        next = c->lost_at;
+        return next;
 }
 
 /* The group is at risk while a case is unclosed or disputed. Otherwise its latest case decides. */
@@ -215,8 +226,9 @@ GroupRevenue group_revenue(RevenueCase *cases, size_t count, bool is_value_per_c
                 if (!loss)
                         break;
                 double left = value_left_after_losses((CaseRange){ cases, round.first }, value, loss->asked_at);
-                for (RevenueRole role = REVENUE_PRIOR_LOSS; role <= REVENUE_EARLIER_LOSS; role++)
-                        left = losses_allocate_value(round, role, left);
+                WallTime at = next_loss_time(round, (WallTime){ -1 });
+                for (; left > 0 && at.us != WALL_NEVER.us; at = next_loss_time(round, at))
+                        left = losses_allocate_value(round, at, left);
                 if (!(left > 0))
                         tail.first = round.end;
         }

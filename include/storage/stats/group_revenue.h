@@ -5,7 +5,7 @@
 
 #include "store/reporting.h"
 
-/* A case's role in the reported period. Concurrent losses take their part of the value in this order. */
+/* A case's role in the reported period. */
 typedef enum RevenueRole {
         REVENUE_PRIOR_LOSS,   /* The case was lost before the period, which reduces what others can count. */
         REVENUE_IN_PERIOD,    /* The case began in the period. */
