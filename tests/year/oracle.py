@@ -115,7 +115,7 @@ class Views:
         groups = [{"name": None if name == "~" else name, **self.figures(rows)} for name, rows in f.groupby(f[by].fillna("~"))]
         for key, (how, _) in self.samples(f).items():
             shown = [each for each in groups if not np.isnan(each[key]["value"])]
-            if by == "rep" and not self.reads_all and how in (share, mean, total) and shown and sum(each[key]["n"] > 0 for each in groups) - len(shown) == 1:
+            if by == "rep" and (key == "confirmed" or not self.reads_all) and how in (share, mean, total) and shown and sum(each[key]["n"] > 0 for each in groups) - len(shown) == 1:
                 second = min(shown, key=lambda each, key=key: each[key]["n"])
                 for hidden in (key, "kept", "lost", "cost") if key == "recovery" else (key,):
                     second[hidden] = estimate(second[hidden]["n"])

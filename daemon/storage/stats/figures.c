@@ -331,6 +331,12 @@ static void outcomes_hide(Figures *group)
                         group->of[FIGURE_KEPT_CONFIRMED].is_enough = false;
 }
 
+/* No case shows whether its customer has verified the contact. */
+static bool group_can_be_recounted(const Figures *group, FigureId id)
+{
+        return !group->has_unreadable && id != FIGURE_CONFIRMED;
+}
+
 /* Small groups are hidden to prevent unfair comparisons, and to protect the amounts of single cases. A reader who may read
  * all of a group's cases could add them up, so that reader gets its amounts and the counts behind its shares. */
 static void group_hide(const Counting *k, Grouping by, Figures *group)
@@ -341,7 +347,7 @@ static void group_hide(const Counting *k, Grouping by, Figures *group)
         for (FigureId id = 0; id < FIGURE_MAX; id++) {
                 Figure *f = &group->of[id];
                 f->is_enough = f->moments.n >= MAX_OF(at_least, FIGURE_KINDS[id].at_least);
-                f->shows_part = !group->has_unreadable && FIGURE_KINDS[id].at_least == 0 && f->moments.n > 0;
+                f->shows_part = group_can_be_recounted(group, id) && f->moments.n > 0;
         }
         /* A total names even a single loss, unless it is one person's or could identify a customer. */
         const bool is_total = by == BY_NOTHING && !grouping_is_of_people(k->query->scope) && k->query->scope != BY_FIELD;
@@ -371,7 +377,7 @@ static void second_row_hide(FigureGroups people, FigureId id)
         size_t hidden = 0;
         for (Figures *row = people.items; row < people.items + people.count; row++) {
                 const Figure *f = &row->of[id];
-                if (!row->has_unreadable)
+                if (group_can_be_recounted(row, id))
                         continue;
                 hidden += !f->is_enough && f->moments.n > 0;
                 if (f->is_enough && (!smallest || f->moments.n < smallest->of[id].moments.n))
