@@ -82,10 +82,11 @@ static void estimate_write(const PilotSheet *s, const char *key, Quantity quanti
                 json_members(s->w, J_TEXT("text", difference_text(s, quantity, e.value, NAN)),
                              J_TEXT("range", difference_text(s, quantity, e.low, e.high)));
         else
-                json_members(s->w, J_TEXT("text", amount_text(s, quantity, e.value)),
-                             J_TEXT("range", quantity_range(quantity, estimate_rounded(quantity, e.low),
-                                                            estimate_rounded(quantity, e.high), &s->notation, s->arena)),
-                             J_TEXT("counts", quantity_counts(quantity, e.value, e.n, &s->notation, s->arena)));
+                json_members(
+                        s->w, J_TEXT("text", amount_text(s, quantity, e.value)),
+                        J_TEXT("range", quantity_range(quantity, estimate_rounded(quantity, e.low),
+                                                       estimate_rounded(quantity, e.high), &s->notation, s->arena)),
+                        J_TEXT("counts", quantity_counts(quantity, e.value, e.n, &s->notation, s->arena)));
         json_close(s->w, '}');
 }
 

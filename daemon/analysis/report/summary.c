@@ -25,7 +25,7 @@ typedef struct Reporting {
         const Config *config;
         FigureQuery query;
         FigureTable table, before;
-        Text added;         /* The caveat from pilot_return_words(). */
+        Text added; /* The caveat from pilot_return_words(). */
 } Reporting;
 
 static bool field_is_personal(const Config *config, FieldId field)

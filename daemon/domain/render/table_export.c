@@ -89,8 +89,12 @@ typedef struct ExportTable {
 } ExportTable;
 
 static const ExportTable TABLES[] = {
-        { "team", "owners", OWNERS },        { "team", "territories", NULL, "." }, { "team", "units", NULL, "." },
-        { "feedback", "topics", TOPICS },    { "report", "groups", NULL, "all" },  { "report", "causes", NULL },
+        { "team", "owners", OWNERS },
+        { "team", "territories", NULL, "." },
+        { "team", "units", NULL, "." },
+        { "feedback", "topics", TOPICS },
+        { "report", "groups", NULL, "all" },
+        { "report", "causes", NULL },
         { "scores", "groups", SCORES, "total" },
 };
 
@@ -98,12 +102,18 @@ static const ExportTable TABLES[] = {
 static const ExportColumn *columns_read(const JsonValue *list, Arena *arena)
 {
         static const char *const NAMES[] = {
-                [CELL_NAME] = "name",   [CELL_WHOLE] = "whole", [CELL_DECIMAL] = "decimal",     [CELL_PERCENT] = "percent",
-                [CELL_HOURS] = "hours", [CELL_MONEY] = "money", [CELL_PERCENT_AS_IS] = "percent-as-is",
+                [CELL_NAME] = "name",
+                [CELL_WHOLE] = "whole",
+                [CELL_DECIMAL] = "decimal",
+                [CELL_PERCENT] = "percent",
+                [CELL_HOURS] = "hours",
+                [CELL_MONEY] = "money",
+                [CELL_PERCENT_AS_IS] = "percent-as-is",
         };
         ExportColumn *columns = arena_array(arena, ExportColumn, json_count(list) + 1), *next = columns;
         for (JsonWalk walk = json_walk(list); json_next(&walk); next++) {
-                const size_t format = text_index(json_text(json_get(walk.value, TEXT("format"))), NAMES, COUNT_OF(NAMES));
+                const size_t format =
+                        text_index(json_text(json_get(walk.value, TEXT("format"))), NAMES, COUNT_OF(NAMES));
                 must(format < COUNT_OF(NAMES));
                 *next = (ExportColumn){ arena_text(arena, json_text(json_get(walk.value, TEXT("heading")))).data,
                                         arena_text(arena, json_text(json_get(walk.value, TEXT("path")))).data,
@@ -151,7 +161,8 @@ bool table_export(Buffer *out, const char *page, Text table, const JsonValue *da
         if (i == COUNT_OF(TABLES))
                 return false;
         const ExportTable *t = &TABLES[i];
-        const ExportColumn *columns = t->columns ? t->columns : columns_read(json_get(data, TEXT("columns")), out->arena);
+        const ExportColumn *columns =
+                t->columns ? t->columns : columns_read(json_get(data, TEXT("columns")), out->arena);
         buffer_put_literal(out, SPREADSHEET_BOM);
         for (const ExportColumn *column = columns; column->path; column++)
                 heading_put(&s, column);

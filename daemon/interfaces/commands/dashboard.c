@@ -202,7 +202,9 @@ static double revenue_lost_later(const Figures *all)
         const Figure *of_cases = &all->of[FIGURE_LOST], *in_period = &all->of[FIGURE_LOST_IN_PERIOD];
         if (!of_cases->is_enough || !in_period->is_enough)
                 return NAN;
-        return round(100 * (of_cases->moments.sum + all->of[FIGURE_LOST_EARLIER].moments.sum - in_period->moments.sum)) / 100;
+        return round(100 *
+                     (of_cases->moments.sum + all->of[FIGURE_LOST_EARLIER].moments.sum - in_period->moments.sum)) /
+               100;
 }
 
 /* Writes the links of the comparison: the groupings that have something to compare, and the current one. */
@@ -212,14 +214,19 @@ static void groupings_write(const Dashboard *d, unsigned varying, bool has_accou
                 Grouping by;
                 const char *label;
         } CHOICES[] = {
-                { BY_UNIT, PHRASE("Unit") },           { BY_MANAGER, PHRASE("Manager") },
-                { BY_REP, PHRASE("Rep") },             { BY_DEPARTMENT, PHRASE("Department") },
-                { BY_TERRITORY, PHRASE("Territory") }, { BY_RULE, PHRASE("Rule") },
-                { BY_SOURCE, PHRASE("Survey") },       { BY_WEEK, PHRASE("Week") },
-                { BY_MONTH, PHRASE("Month") },         { BY_ACCOUNT, PHRASE("Account") },
+                { BY_UNIT, PHRASE("Unit") },
+                { BY_MANAGER, PHRASE("Manager") },
+                { BY_REP, PHRASE("Rep") },
+                { BY_DEPARTMENT, PHRASE("Department") },
+                { BY_TERRITORY, PHRASE("Territory") },
+                { BY_RULE, PHRASE("Rule") },
+                { BY_SOURCE, PHRASE("Survey") },
+                { BY_WEEK, PHRASE("Week") },
+                { BY_MONTH, PHRASE("Month") },
+                { BY_ACCOUNT, PHRASE("Account") },
         };
-        const unsigned offered = varying | 1U << d->query->by[0] | 1U << BY_WEEK | 1U << BY_MONTH |
-                                 (unsigned)has_accounts << BY_ACCOUNT;
+        const unsigned offered =
+                varying | 1U << d->query->by[0] | 1U << BY_WEEK | 1U << BY_MONTH | (unsigned)has_accounts << BY_ACCOUNT;
         json_field_open(d->w, "groupings", '[');
         for (size_t i = 0; i < COUNT_OF(CHOICES); i++)
                 if (offered >> CHOICES[i].by & 1)

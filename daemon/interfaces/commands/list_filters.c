@@ -362,7 +362,8 @@ static int figure_cases_select(Listing *l, const FigureQuery *query, Subset subs
         const bool is_share = subset < SUBSET_CASES && FIGURE_KINDS[subset].quantity == QUANTITY_SHARE;
         if (!subset_is_money(subset) && !is_share)
                 return figures_cases(store, p->config, query, subset, p->q->arena, &l->query.filter.numbers);
-        const int count = (is_share ? figures_share_parts : figures_amounts)(store, p->config, query, (FigureId)subset, p->q->arena, &l->amounts);
+        const int count = (is_share ? figures_share_parts : figures_amounts)(store, p->config, query, (FigureId)subset,
+                                                                             p->q->arena, &l->amounts);
         Buffer b = buffer_in(p->q->arena);
         JsonWriter w = json_writer(&b);
         l->amount_count = (size_t)MAX_OF(count, 0);
@@ -370,7 +371,8 @@ static int figure_cases_select(Listing *l, const FigureQuery *query, Subset subs
                 qsort(l->amounts, l->amount_count, sizeof(CaseAmount), amount_compare_by_case_number);
         json_open(&w, '[');
         for (int i = 0; i < count; i++)
-                for (int64_t times = MAX_OF(l->amounts[i].of, INT64_C(1)); times > 0; times--) /* as in figures_cases() */
+                for (int64_t times = MAX_OF(l->amounts[i].of, INT64_C(1)); times > 0;
+                     times--) /* as in figures_cases() */
                         json_put_integer(&w, l->amounts[i].number);
         json_close(&w, ']');
         l->query.filter.numbers = buffer_text(&b);
@@ -406,8 +408,9 @@ static int listed_row_compute(Listing *l, FigureQuery query, FigureTable *table)
 /* Computes the figure that a page shows above its cases, unless a filter that reports lack has narrowed the list. */
 static int listed_figure_compute(Listing *l, const FigureQuery *query)
 {
-        static const FilterId NARROWING[] = { FILTER_SEARCH, FILTER_STATE,    FILTER_OWNER,   FILTER_TERRITORY, FILTER_SEVERITY,
-                                              FILTER_TOPIC,  FILTER_CUSTOMER, FILTER_ACCOUNT, FILTER_SOURCE };
+        static const FilterId NARROWING[] = { FILTER_SEARCH,    FILTER_STATE,    FILTER_OWNER,
+                                              FILTER_TERRITORY, FILTER_SEVERITY, FILTER_TOPIC,
+                                              FILTER_CUSTOMER,  FILTER_ACCOUNT,  FILTER_SOURCE };
         const PageView *p = &l->view;
         bool is_wanted = l->subset < SUBSET_CASES && l->query.is_counted && !l->query.lists_comments &&
                          l->query.scope != SCOPE_FILTER_MINE;

@@ -78,8 +78,9 @@ static Text row_label(const Listing *l, Text grouping, Text name)
         Grouping by;
         if (name.len == 0)
                 return translated(l, PHRASE("none"));
-        return summary_grouping_parse(l->view.config, grouping, &by) && grouping_is_of_people(by) ? page_name(&l->view, name)
-                                                                                                  : name;
+        return summary_grouping_parse(l->view.config, grouping, &by) && grouping_is_of_people(by)
+                       ? page_name(&l->view, name)
+                       : name;
 }
 
 static Text value_label(const Listing *l, FilterId id, Text value)

@@ -69,18 +69,21 @@ bool figure_is_off(const Config *config, const Figures *all, FigureId id)
 Text subset_label(Subset subset, const Language *language, Arena *arena)
 {
         const Text title = arena_capital(arena, text_from(phrase(language, subset_title(subset))));
-        return subset >= SUBSET_WAITING ? phrase_with(arena, language, PHRASE("%title% (now)"), { "title", title }) : title;
+        return subset >= SUBSET_WAITING ? phrase_with(arena, language, PHRASE("%title% (now)"), { "title", title })
+                                        : title;
 }
 
 Text share_part_label(FigureId id, const Language *language, Arena *arena)
 {
-        return phrase_with(arena, language, PHRASE("%title%: count"), { "title", subset_label((Subset)id, language, arena) });
+        return phrase_with(arena, language, PHRASE("%title%: count"),
+                           { "title", subset_label((Subset)id, language, arena) });
 }
 
 Text share_sample_label(FigureId id, const Language *language, Arena *arena)
 {
         const bool counts_deadlines = id == FIGURE_IN_TIME || id == FIGURE_IN_TIME_OWN;
-        return phrase_with(arena, language, counts_deadlines ? PHRASE("%title%: all deadlines") : PHRASE("%title%: out of"),
+        return phrase_with(arena, language,
+                           counts_deadlines ? PHRASE("%title%: all deadlines") : PHRASE("%title%: out of"),
                            { "title", subset_label((Subset)id, language, arena) });
 }
 
@@ -125,10 +128,10 @@ static void figure_columns_of(const ColumnWriter *c, FigureId id)
         column_write(c, label, arena_textf(c->words, "%s.value", kind->key), FORMATS[kind->quantity]);
         if (kind->quantity != QUANTITY_SHARE)
                 return;
-        column_write(c, share_part_label(id, c->language, c->words),
-                     arena_textf(c->words, "%s.part", kind->key), "whole");
-        column_write(c, share_sample_label(id, c->language, c->words),
-                     arena_textf(c->words, "%s.n", kind->key), "whole");
+        column_write(c, share_part_label(id, c->language, c->words), arena_textf(c->words, "%s.part", kind->key),
+                     "whole");
+        column_write(c, share_sample_label(id, c->language, c->words), arena_textf(c->words, "%s.n", kind->key),
+                     "whole");
 }
 
 static void columns_open(const ColumnWriter *c)
@@ -148,7 +151,8 @@ static void open_work_columns_write(const ColumnWriter *c, bool has_resolution)
         count_column_write(c, SUBSET_CONTACTED_OLDER, "contacted_older");
 }
 
-void figure_columns_write(JsonWriter *w, const Config *config, const Figures *all, Grouping by, const Language *language)
+void figure_columns_write(JsonWriter *w, const Config *config, const Figures *all, Grouping by,
+                          const Language *language)
 {
         CLEANUP(arena_freep) Arena *words = arena_new(4096);
         const ColumnWriter c = { w, language, words };
