@@ -16,7 +16,10 @@ CHANGED: dict[str, dict] = {
     "api reader report?by=territory&for=joe": {".body.groups.name": "10000-19999"},
     # The first cause is now the costliest, whose cost used to be hidden.
     "ctl report --period all --by account": {f".causes.{path}": 1 for path in (
-        "cases", "claimed", "in_time.n", "in_time_own.n", "wait.n", "working_wait.n", "recovery.n", "resolution.n", "resolved_in_time.n", "not_asked.n")},
+        "cases", "claimed", "in_time.n", "in_time_own.n", "wait.n", "working_wait.n", "recovery.n", "resolution.n", "resolved_in_time.n", "not_asked.n")}
+    # The total of a few replies is hidden, as with every other grouping.
+    | {f".all.{figure}.{part}": False if part == "is_enough" else None for part in ("is_enough", "value", "low", "high", "text", "range")
+       for figure in ("recovery_confirmed", "answered", "resolved_first_time", "said_no", "not_asked")},
     "ctl scores --by rep": {"status": 0},       # this grouping is new
     "ctl case 6 --limit 1": {".deliveries.delivery": 110},      # after the upgrade, a substitute is told of one more item
     "ctl case 15": {".deliveries.delivery": 122},

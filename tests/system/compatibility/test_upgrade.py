@@ -229,7 +229,8 @@ def test_from_5af6ffc4(env, database):
     assert site.query("case 13")["case"]["state"] == "contacted"
     assert [{key: value for key, value in row.items() if key not in REVENUE} for row in site.query("accounts")] == corrected_accounts(before)
     old, new = before["output"]["report --period all"]["all"], site.query("report --period all")["all"]
-    assert [old[key] for key in REVENUE] == [new[key] for key in REVENUE]
+    assert [(old[key]["n"], old[key]["value"]) for key in REVENUE] == [(new[key]["n"], None) for key in REVENUE], "that release hid small sums"
+    assert [new[key]["value"] for key in REVENUE] == [sum(row[key] or 0 for row in site.query("accounts")) for key in REVENUE]
 
 
 @pytest.mark.parametrize("database", ["sqlite", "postgresql"])
@@ -241,7 +242,7 @@ def test_from_f61a283a(env, database):
     assert not [work for work in site.query("case 15")["case"]["follow_ups"] if work["kind"] == "reply"]
     assert site.query("accounts") == corrected_accounts(before, kept=7000)
     old, new = before["output"]["report --period all"]["all"], site.query("report --period all")["all"]
-    assert (new["at_risk"], new["lost"], new["kept"]["value"]) == (old["at_risk"], old["lost"], old["kept"]["value"] + 7000)
+    assert [new[key]["value"] for key in ("at_risk", "lost", "kept")] == [old["at_risk"]["value"], old["lost"]["value"], old["kept"]["value"] + 7000]
 
 
 @pytest.mark.parametrize("database", ["sqlite", "postgresql"])
@@ -255,7 +256,7 @@ def test_from_6f6068fa(env, database):
     assert not [work for work in site.query("case 15")["case"]["follow_ups"] if work["kind"] == "reply"]
     assert site.query("accounts") == before["output"]["accounts"]
     old, new = before["output"]["report --period all"]["all"], site.query("report --period all")["all"]
-    assert [old[key] for key in REVENUE] == [new[key] for key in REVENUE]
+    assert [(old[key]["n"], old[key]["value"]) for key in REVENUE] == [(new[key]["n"], new[key]["value"]) for key in REVENUE]
     assert (site.query("case 18")["case"]["mode"], site.query("case 18")["case"]["overdue"]) == ("too-old", False)
 
 

@@ -165,7 +165,7 @@ def test_every_view_shows_the_resolution_and_what_customers_confirmed(env: Env) 
     *pages, report, text, digest = views()
     assert re.search(r"Customers confirmed 5 of 12 cases.*Did not reply: 4", report), report
     for page in (*pages, report):
-        assert "Recovered100%" in page and re.search(r"Resolution overdue \(now\) 1 .*last 7 days \(now\) 1.*29 days ago \(now\) 1.*Time to resolve 240 h .*"
+        assert "Recovered100%" in page and re.search(r"Resolution overdue \(now\) ?1 .*last 7 days \(now\) 1.*29 days ago \(now\) 1.*Time to resolve 240 h .*"
                          r"Confirmed by customer 50% 5 of 10 Reply rate 60% 6 of 10", page), page
     assert re.search(r"not closed: 2 \(resolution overdue: 1\).*confirmed by customer +50%.*reply rate +60%", text, re.DOTALL), text
     assert re.search(r"Asked to confirm: 10 .*Confirmed by customer: 5 .*“not resolved” at least once: 1.* "
