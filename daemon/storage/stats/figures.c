@@ -30,6 +30,7 @@ static const FigureId MEDIANS[CLOCKS] = { FIGURE_WAIT, FIGURE_WORKING_WAIT, FIGU
 typedef struct GroupName {
         Text text;
         uint64_t key; /* its hash */
+        int64_t votes; /* of a field's value: see spelling_vote() */
         int64_t case_number; /* of an account that the first response of that case does not name */
 } GroupName;
 
@@ -132,6 +133,15 @@ static uint16_t *name_slot(Counting *k, Grouping by, uint64_t key)
         return &set->slots[slot];
 }
 
+/* A majority vote, so that a group is named by the spelling that most of its cases have. */
+static void spelling_vote(Counting *k, GroupName *name, Text spelling)
+{
+        const bool is_same = text_equal(name->text, spelling);
+        if (!is_same && name->votes == 0)
+                name->text = arena_text(k->arena, spelling);
+        name->votes += is_same || name->votes == 0 ? 1 : -1;
+}
+
 static uint16_t name_number(Counting *k, Grouping by, Text text)
 {
         GroupNames *set = &k->names[by];
@@ -148,6 +158,8 @@ static uint16_t name_number(Counting *k, Grouping by, Text text)
         uint16_t *slot = name_slot(k, by, key);
         if (*slot == 0 && set->count < GROUPS_MAX)
                 *slot = name_add(k, by, text, key);
+        if (*slot != 0 && by == BY_FIELD)
+                spelling_vote(k, &set->items[*slot], text);
         return *slot;
 }
 

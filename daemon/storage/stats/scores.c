@@ -1,5 +1,7 @@
 #include "stats/scores.h"
 
+#include <stdlib.h>
+
 #include "math/tally.h"
 #include "text/name_index.h"
 #include "values/account_name.h"
@@ -13,6 +15,8 @@ enum {
 typedef struct ValueSlot {
         uint64_t hash; /* 0: the slot is free */
         ScoreGroup *group;
+        Text spelling;
+        int64_t uses;
         bool is_compared, is_in_scope;
 } ValueSlot;
 
@@ -245,19 +249,43 @@ static ValueSlot *slot_find(ValueTable *table, uint64_t hash)
         return &table->slots[at];
 }
 
-/* Values that differ only in case or spacing are one group, which is named by the first spelling that is found. */
-static ScoreGroup *value_group(ScoreScan *scan, Text value)
+/* Values that differ only in case or spacing are one group. */
+static ScoreGroup *value_group(ScoreScan *scan, const FieldScore *row)
 {
+        const Text value = row->value;
         ValueSlot *spelling = slot_find(scan->spellings, text_hash(value));
+        if (spelling)
+                spelling->uses += row->times;
         if (spelling && spelling->group)
                 return spelling->group;
         ValueSlot *slot = slot_find(scan->values, (uint64_t)account_name_hash(value, scan->scratch));
         if (slot && !slot->group)
                 slot->group = group_find_or_add(scan, value);
         ScoreGroup *group = slot ? slot->group : group_find_or_add(scan, TEXT(""));
-        if (spelling)
+        if (spelling) {
                 spelling->group = group;
+                spelling->spelling = arena_text(scan->arena, value);
+        }
         return group;
+}
+
+static int group_order_by_name(const void *a, const void *b)
+{
+        const Text x = (*(ScoreGroup *const *)a)->name, y = (*(ScoreGroup *const *)b)->name;
+        return x.len > 0 && y.len > 0 ? text_compare(x, y) : (x.len == 0) - (y.len == 0);
+}
+
+static void groups_take_commonest_spelling(ScoreScan *scan)
+{
+        for (const ValueSlot *slot = scan->spellings->slots; slot < scan->spellings->slots + VALUE_SLOTS; slot++) {
+                ScoreGroup *group = slot->group;
+                if (!group || group->name.len == 0 || slot->uses <= group->name_uses)
+                        continue;
+                group->name = slot->spelling;
+                group->name_uses = slot->uses;
+        }
+        if (scan->table.group_count > 1)
+                qsort(scan->table.groups, scan->table.group_count, sizeof(ScoreGroup *), group_order_by_name);
 }
 
 static bool value_is_in_scope(ScoreScan *scan, Text value)
@@ -310,8 +338,7 @@ static int field_score_add_to_group(const void *found, void *userdata)
         ScoreScan *scan = userdata;
         arena_reset(scan->scratch);
         if (!query_is_filtered(scan->query) || field_score_is_selected(scan, row))
-                packed_scores_count(row->scores, row->times,
-                                    period_counts(scan, value_group(scan, row->value), row->day));
+                packed_scores_count(row->scores, row->times, period_counts(scan, value_group(scan, row), row->day));
         return 0;
 }
 
@@ -326,7 +353,7 @@ static int field_score_add_if_in_scope(const void *found, void *userdata)
         ScoreCell cell = field_score_cell(row);
         packed_scores_count(row->scores, row->times, &cell.counts);
         const bool is_by_field = scan->query->selection.by == SCORES_BY_FIELD;
-        cell_sum(scan, &cell, is_by_field ? value_group(scan, row->value) : cell_group(scan, &cell));
+        cell_sum(scan, &cell, is_by_field ? value_group(scan, row) : cell_group(scan, &cell));
         return 0;
 }
 
@@ -376,6 +403,7 @@ static int field_scores_sum(Store *store, ScoreScan *scan)
         if (r < 0)
                 return r;
         nameless_group_fill(scan);
+        groups_take_commonest_spelling(scan);
         return 0;
 }
 

@@ -58,6 +58,7 @@ typedef struct ScoreQuery {
 typedef struct ScoreGroup {
         Text name; /* empty for the responses that have no such name */
         ScoreCounts current, previous;
+        int64_t name_uses; /* Of a field's value: the responses that spell it like `name`. */
 } ScoreGroup;
 
 typedef struct ScoreDay {

@@ -187,3 +187,10 @@ def test_odd_values_are_counted_and_follow_a_renamed_rep(env: Env, has_postgresq
     s.send([edited(made[0], nps=10)])
     groups = s.groups("--by", "engineer", "--only", "rep=eva2")
     assert [group["responses"] for group in groups] == [2, 1, 1, 1] and (groups[0]["name"], groups[-1]["name"]) == ("a b c", None)
+
+
+def test_reports_and_scores_name_a_group_by_its_commonest_spelling(env: Env) -> None:
+    s = Survey(env, KEPT)
+    s.send([response(f"r{i}", "eva", name, nps=2) for i, name in enumerate(("KIM LEE", "Kim Lee", "Kim Lee", "kim lee", "Kim Lee"))])
+    eventually(lambda: s.daemon.ctl("report")["all"]["cases"] == 5, "each response has a case")
+    assert [group["name"] for command in ("report", "scores") for group in s.daemon.ctl(command, "--by", "engineer")["groups"]] == ["Kim Lee"] * 2
