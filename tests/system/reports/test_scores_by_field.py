@@ -193,4 +193,4 @@ def test_reports_and_scores_name_a_group_by_its_commonest_spelling(env: Env) -> 
     s = Survey(env, KEPT)
     s.send([response(f"r{i}", "eva", name, nps=2) for i, name in enumerate(("KIM LEE", "Kim Lee", "Kim Lee", "kim lee", "Kim Lee"))])
     eventually(lambda: s.daemon.ctl("report")["all"]["cases"] == 5, "each response has a case")
-    assert [group["name"] for command in ("report", "scores") for group in s.daemon.ctl(command, "--by", "engineer")["groups"]] == ["Kim Lee"] * 2
+    assert [group["name"] for group in (s.daemon.ctl("report", "--by", "engineer")["groups"][0], s.groups("--by", "engineer")[0])] == ["Kim Lee"] * 2
