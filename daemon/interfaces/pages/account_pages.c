@@ -33,14 +33,14 @@ static int case_row_write(const PageView *p, int64_t number, Arena *scratch)
 static int account_overview_write(const PageView *p, const Account *account, Arena *scratch)
 {
         JsonWriter *w = &p->q->json;
-        json_members(w, J_INTEGER("key", account->key), J_TEXT("value_text", page_money_rounded(p, account->value)),
+        json_members(w, J_INTEGER("key", account->key), J_TEXT("value_text", page_money_if_known(p, account->value)),
                      J_BOOL("has_more_owners", account->has_more_owners));
         /* Show the sum of a value class only if the account's status and value do not already imply it. */
         static const char *const PARTS[VALUE_CLASS_MAX] = { "kept_part", "at_risk_part", "lost_part" };
         for (ValueClass i = 0; i < VALUE_CLASS_MAX; i++) {
                 const double sum = account->sums[i];
                 if (sum > 0 && (i != account->status || fabs(sum - account->value.number) >= 0.5))
-                        json_field_text(w, PARTS[i], page_money_rounded(p, (Real){ sum, true }));
+                        json_field_text(w, PARTS[i], page_money_if_known(p, (Real){ sum, true }));
         }
         json_field_open(w, "owners", '[');
         for (size_t i = 0; i < account->owner_count; i++)

@@ -50,7 +50,7 @@ static void reply_and_call_times_write(const PageView *p, const Case *c, Arena *
 static int amounts_write(const PageView *p, ListRow *row)
 {
         Case *c = &row->c;
-        json_field_text(&p->q->json, "counted", page_money_rounded(p, row->counted));
+        json_field_text(&p->q->json, "counted", page_money_if_known(p, row->counted));
         json_members(&p->q->json, J_INTEGER("share_part", row->share_part), J_INTEGER("share_of", row->share_of));
         if (row->counted.is_known || !row->is_full) {
                 /* Write null, or the template would use the value of the enclosing case page. */
@@ -58,8 +58,8 @@ static int amounts_write(const PageView *p, ListRow *row)
                 return 0;
         }
         const int r = c->measure.value.number > 0 ? 0 : case_value_resolve(session_store(p->session), p->config, c);
-        json_field_text(&p->q->json, "case_value", page_money_rounded(p, c->measure.value));
-        json_field_text(&p->q->json, "closing_amount", page_money_rounded(p, c->measure.amount));
+        json_field_text(&p->q->json, "case_value", page_money_if_known(p, c->measure.value));
+        json_field_text(&p->q->json, "closing_amount", page_money_if_known(p, c->measure.amount));
         return r;
 }
 

@@ -128,7 +128,7 @@ static void amount_label_data_write(const CasePage *page)
         json_members(&p->q->json, J_BOOL("is_value_per_case", p->config->reports.is_value_per_case),
                      J_BOOL("lacks_value", p->config->reports.value != FIELD_ID && !(value > 0)),
                      J_TEXT("whole_value",
-                            page->has_words && value > 0 ? page_money_rounded(p, page->c->measure.value) : TEXT_NONE));
+                            page->has_words && value > 0 ? page_money_if_known(p, page->c->measure.value) : TEXT_NONE));
 }
 
 void page_forms_write(const CasePage *page)

@@ -46,7 +46,7 @@ Text page_money_exact(const PageView *p, double amount)
         return localize_money(amount, MONEY_CENTS, &notation, p->q->arena);
 }
 
-Text page_money_rounded(const PageView *p, Real amount)
+Text page_money_if_known(const PageView *p, Real amount)
 {
         const Notation notation = { p->eyes.language, p->config->reports.currency };
         return amount.is_known ? quantity_text(QUANTITY_MONEY, amount.number, &notation, p->q->arena) : TEXT_NONE;

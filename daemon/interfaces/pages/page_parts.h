@@ -100,7 +100,7 @@ const CaseEvent *page_event(const CasePage *page, int32_t sequence);
 /* Returns the latest event of this kind that was not undone, or an empty event. */
 const CaseEvent *page_last_event(const CasePage *page, EventKind kind);
 Text page_money_exact(const PageView *p, double amount); /* Formats an exact amount with its currency. */
-Text page_money_rounded(const PageView *p, Real amount);    /* Formats an amount rounded as in reports; absent if the amount is unknown. */
+Text page_money_if_known(const PageView *p, Real amount);    /* The same; absent if the amount is unknown. */
 bool page_event_is_by_staff(const PageView *p, const CaseEvent *e);
 /* Returns whether the user may see the event's note. */
 bool page_shows_note(const CasePage *page, const CaseEvent *e);

@@ -20,7 +20,7 @@ void page_facts_write(const PageView *p, const CaseSight *s)
         json_field_text(w, "severity", s->values[WORDING_SEVERITY]);
         json_field_bool(w, "is_severe", c->severity >= SEVERITY_HIGH);
         if (c->measure.value.is_known && s->role != RECIPIENT_INFORM)
-                json_field_text(w, "case_value", page_money_rounded(p, c->measure.value));
+                json_field_text(w, "case_value", page_money_if_known(p, c->measure.value));
         if (c->attempts == 0 || c->state != CASE_OPEN)
                 return;
         /* The last attempt used the phone number from before the correction. */
