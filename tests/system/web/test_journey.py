@@ -284,7 +284,7 @@ def a_manager_exports_the_overdue_cases(week: Week) -> None:
 def a_manager_compares_the_nps_with_the_period_before(week: Week) -> None:
     week.home("joe")
     week.browser("follow", "Reports")
-    row = next(line for line in week.browser("follow", "Scores").splitlines() if line.startswith("North\t"))
+    row = next(line for line in week.browser("follow", "Scores").splitlines() if line.startswith("Total\t"))       # His team is the unit North.
     shown = [float(cell.replace("−", "-")) for cell in row.split("\t")[1:3]]
     for value, is_current in zip(shown, (True, False), strict=True):
         expected = nps([r for r in week.responses if (r["submitted_at"] >= instant_text(week.period_start)) == is_current], "North")
