@@ -98,19 +98,25 @@ static double amount_capped_pro_rata(double amount, double sum, double left)
         return sum > left ? amount * left / sum : amount;
 }
 
+/* Prior losses all come first, because those from store_unlinked_erased_losses() are known only to the day. */
+static WallTime loss_order_time(const RevenueCase *c)
+{
+        return c->role == REVENUE_PRIOR_LOSS ? (WallTime){ 0 } : c->lost_at;
+}
+
 /* Sets the worth of the round's losses that were recorded at this time, and returns what is left. Losses without an amount share what
  * those with one leave. */
 static double losses_allocate_value(CaseRange round, WallTime at, double left)
 {
         double sum = 0, wholes = 0;
         EACH_CASE (c, round)
-                if (is_counted_loss(c) && c->lost_at.us == at.us) {
+                if (is_counted_loss(c) && loss_order_time(c).us == at.us) {
                         sum += fmax(c->amount, 0);
                         wholes += isnan(c->amount) ? 1 : 0;
                 }
         const double rest = fmax(left - sum, 0);
         EACH_CASE (c, round) {
-                if (!is_counted_loss(c) || c->lost_at.us != at.us || isnan(c->worth))
+                if (!is_counted_loss(c) || loss_order_time(c).us != at.us || isnan(c->worth))
                         continue;
                 if (isnan(c->amount))
                         c->worth = isinf(rest) ? 0 : rest / wholes;
@@ -126,8 +132,8 @@ static WallTime next_loss_time(CaseRange round, WallTime after)
 {
         WallTime next = WALL_NEVER;
         EACH_CASE (c, round)
-                if (is_counted_loss(c) && c->lost_at.us > after.us && c->lost_at.us < next.us)
-                        next = c->lost_at;
+                if (is_counted_loss(c) && loss_order_time(c).us > after.us)
+                        next.us = MIN_OF(next.us, loss_order_time(c).us);
         return next;
 }
 
