@@ -11,6 +11,7 @@
 #include "definitions.h"
 #include "math/tally.h"
 #include "resolution_figures.h"
+#include "small_groups.h"
 #include "store/accounts.h"
 #include "store/counts.h"
 #include "store/reporting.h"
@@ -75,6 +76,7 @@ typedef struct Counting {
         int64_t account;          /* the key of the scope, if that is an account */
         int error;                /* of naming a case */
         Ledger ledger;
+        SmallGroups small_groups;
         Arena *parsed;            /* the response fields of the case at hand */
         WaitSamples waits[CLOCKS];
         JsonWriter *counted; /* gets the numbers of the cases, unless it is NULL */
@@ -330,86 +332,6 @@ static bool is_under(Counting *k, const Leaders *leaders, Text id)
                 k->people[slot].is_under = found;
         }
         return found;
-}
-
-/* ---- too few to say --------------------------------------------------------------------------------------------- */
-
-/* What was kept and lost says how the closed cases have ended, however many others are open. */
-static void outcomes_hide(Figures *group)
-{
-        const Figure *ended = &group->of[FIGURE_RECOVERY];
-        if (ended->moments.n > 0 && !ended->is_enough)
-                group->of[FIGURE_KEPT].is_enough = group->of[FIGURE_LOST].is_enough = group->of[FIGURE_COST].is_enough =
-                        group->of[FIGURE_KEPT_CONFIRMED].is_enough = false;
-}
-
-/* No case shows whether its customer has verified the contact. */
-static bool group_can_be_recounted(const Figures *group, FigureId id)
-{
-        return !group->has_unreadable && id != FIGURE_CONFIRMED;
-}
-
-/* Small groups are hidden to prevent unfair comparisons, and to protect the amounts of single cases. A reader who may read
- * all of a group's cases could add them up, so that reader gets its amounts and the counts behind its shares. */
-static void group_hide(const Counting *k, Grouping by, Figures *group)
-{
-        const ReportPlan *plan = &k->config->reports;
-        const bool is_of_account = by == BY_ACCOUNT || k->query->scope == BY_ACCOUNT;
-        const int64_t at_least = is_of_account && !group->has_unreadable ? 1 : plan->at_least;
-        for (FigureId id = 0; id < FIGURE_MAX; id++) {
-                Figure *f = &group->of[id];
-                f->is_enough = f->moments.n >= MAX_OF(at_least, FIGURE_KINDS[id].at_least);
-                f->shows_part = group_can_be_recounted(group, id) && f->moments.n > 0;
-        }
-        /* A total names even a single loss, unless it is one person's or could identify a customer. */
-        const bool is_total = by == BY_NOTHING && !grouping_is_of_people(k->query->scope) && k->query->scope != BY_FIELD;
-        group->of[FIGURE_LOST_EARLIER].is_enough = is_total || group->cases >= plan->at_least;
-        outcomes_hide(group);
-        const bool has_amounts = k->all.of[FIGURE_COST].moments.n + k->all.of[FIGURE_LOST_IN_PERIOD].moments.n > 0;
-        for (FigureId id = 0; id < FIGURE_MAX && has_amounts && !group->has_unreadable; id++) {
-                const bool lacks_replies = id == FIGURE_KEPT_CONFIRMED && k->all.of[id].moments.n == 0;
-                group->of[id].is_enough |= FIGURE_KINDS[id].quantity == QUANTITY_MONEY && !lacks_replies;
-        }
-}
-
-/* The period's losses would reveal a hidden loss in its own cases. A total without such a loss reveals nothing. */
-static void period_loss_hide(Figures *group, bool is_total)
-{
-        const Figure *earlier = &group->of[FIGURE_LOST_EARLIER];
-        Figure *all = &group->of[FIGURE_LOST_IN_PERIOD];
-        const bool has_only_earlier = is_total && all->moments.n > 0 && all->moments.n == earlier->moments.n;
-        all->is_enough = earlier->is_enough && (group->of[FIGURE_LOST].is_enough || has_only_earlier);
-}
-
-/* If exactly one person's figure is hidden, the total minus the others would give it: hide the smallest other row too.
- * Rows that the reader could count from their cases are left alone. */
-static void second_row_hide(FigureGroups people, FigureId id)
-{
-        Figures *smallest = NULL;
-        size_t hidden = 0;
-        for (Figures *row = people.items; row < people.items + people.count; row++) {
-                const Figure *f = &row->of[id];
-                if (group_can_be_recounted(row, id))
-                        continue;
-                hidden += !f->is_enough && f->moments.n > 0;
-                if (f->is_enough && (!smallest || f->moments.n < smallest->of[id].moments.n))
-                        smallest = row;
-        }
-        if (hidden == 1 && smallest) {
-                smallest->of[id].is_enough = false;
-                outcomes_hide(smallest);
-        }
-}
-
-static void groups_hide(const Counting *k, FigureGroups groups, Grouping by)
-{
-        for (size_t i = 0; i < groups.count; i++)
-                group_hide(k, by, &groups.items[i]);
-        for (FigureId id = 0; grouping_is_of_people(by) && id < FIGURE_MAX; id++)
-                if (FIGURE_KINDS[id].quantity != QUANTITY_SECONDS) /* medians cannot be subtracted */
-                        second_row_hide(groups, id);
-        for (size_t i = 0; i < groups.count; i++)
-                period_loss_hide(&groups.items[i], false);
 }
 
 /* ---- counting --------------------------------------------------------------------------------------------------- */
@@ -887,7 +809,7 @@ static FigureGroups groups_take(const Counting *k, const GroupSet *set, Grouping
                 groups.items[groups.count++].name = arena_text(arena, k->names[by].items[i].text);
         }
         qsort(groups.items, groups.count, sizeof(Figures), name_order);
-        groups_hide(k, groups, by);
+        small_groups_hide(&k->small_groups, groups, by);
         if (by == BY_CAUSE || by == BY_ACCOUNT)
                 qsort(groups.items, groups.count, sizeof(Figures), cost_order);
         return groups;
@@ -898,8 +820,7 @@ static void table_make(Counting *k, Arena *arena, FigureTable *ret)
         for (int clock = 0; clock < CLOCKS; clock++)
                 medians_find(k, clock);
         groups_estimate(&k->all, 1);
-        group_hide(k, BY_NOTHING, &k->all);
-        period_loss_hide(&k->all, true);
+        small_total_hide(&k->small_groups, &k->all);
         *ret = (FigureTable){ .all = k->all, .funnel = k->funnel, .varying = k->varying };
         for (size_t i = 0; i < GROUPINGS_MAX && k->query->by[i]; i++) {
                 groups_estimate(k->by[i].items, k->by[i].count);
@@ -946,6 +867,7 @@ static Counting *counting_new(const Config *config, const FigureQuery *query, Ar
         k->arena = scratch;
         k->parsed = parsed;
         k->ledger = (Ledger){ config, query->from, query->until };
+        k->small_groups = (SmallGroups){ config->reports.at_least, query->scope, &k->all };
         k->is_used[query->scope] = true;
         for (size_t i = 0; i < GROUPINGS_MAX; i++)
                 k->is_used[query->by[i]] = true;

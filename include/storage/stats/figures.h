@@ -3,7 +3,7 @@
  * Owns:    nothing; results are in the arena.
  * Errors:  those of the store; -E2BIG if the cases, at 88 bytes each, or the accounts do not fit in memory.
  * Called:  on the thread that owns the Store. It reads every case of the period, so use a reader for a long one.
- * Sources: figures.c, definitions.c. */
+ * Sources: figures.c, definitions.c, small_groups.c. */
 #pragma once
 
 #include "config/config.h"
