@@ -303,6 +303,20 @@ static void groupings_write(const ScoreReport *p)
         json_close(p->request->json, ']');
 }
 
+/* Writes which scores the company collects: those that a source maps, or that these periods still have. */
+static void collected_write(const ScoreReport *p)
+{
+        const ScoreGroup *total = &p->table.total;
+        json_field_open(p->request->json, "collected", '{');
+        for (ScoreKind kind = 0; kind < SCORE_KIND_MAX; kind++) {
+                const int64_t stored = score_count(&total->current.of[kind], 0, SCORE_BUCKETS) +
+                                       score_count(&total->previous.of[kind], 0, SCORE_BUCKETS);
+                json_field_bool(p->request->json, KINDS[kind].key,
+                                stored > 0 || config_maps_field(p->request->config, (FieldId)(FIELD_NPS + kind)));
+        }
+        json_close(p->request->json, '}');
+}
+
 /* Returns the name of a person or group, or else the ID. */
 static Text person_name(const ScoreReport *p, Text id)
 {
@@ -351,6 +365,7 @@ int scores_write(const ReportRequest *request, const ScoreSelection *selection, 
                      J_BOOL("is_by_person", score_grouping_is_of_people(selection->by)),
                      J_BOOL("is_only_person", only.data && score_grouping_is_of_people(selection->scope)));
         groupings_write(&p);
+        collected_write(&p);
         /* The case list cannot filter by day or quarter. */
         if (selection->scope != SCORES_BY_DAY && selection->scope != SCORES_BY_QUARTER)
                 report_links_write(request, scope, selection->name);

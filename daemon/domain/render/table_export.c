@@ -35,6 +35,8 @@ typedef struct ExportColumn {
         const char *path; /* The path of the value in a row, in the syntax of view_value(). */
         CellFormat format;
         const char *qualifier; /* follows the heading; may be NULL */
+        const char *
+                condition; /* The path of a flag in the page's data, without which the column is left out; may be NULL. */
 } ExportColumn;
 
 static const ExportColumn OWNERS[] = {
@@ -61,24 +63,25 @@ static const ExportColumn TOPICS[] = {
 static const ExportColumn SCORES[] = {
         { PHRASE("Name"), "person|name", CELL_NAME },
         { PHRASE("Responses"), "responses", CELL_WHOLE },
-        { "NPS", "nps", CELL_DECIMAL },
-        { "NPS", "nps_low", CELL_DECIMAL, PHRASE("lower bound") },
-        { "NPS", "nps_high", CELL_DECIMAL, PHRASE("upper bound") },
-        { "NPS", "previous.nps", CELL_DECIMAL, PHRASE("Previous period") },
-        { PHRASE("Promoters"), "promoter_share", CELL_PERCENT },
-        { PHRASE("Passives"), "passive_share", CELL_PERCENT },
-        { PHRASE("Detractors"), "detractor_share", CELL_PERCENT },
-        { "CSAT", "csat", CELL_PERCENT_AS_IS },
-        { "CSAT", "previous.csat", CELL_PERCENT_AS_IS, PHRASE("Previous period") },
-        { "CES", "ces", CELL_DECIMAL },
-        { "CES", "previous.ces", CELL_DECIMAL, PHRASE("Previous period") },
-        { "NPS", "nps_responses", CELL_WHOLE, PHRASE("Responses") },
-        { PHRASE("Promoters"), "promoters", CELL_WHOLE },
-        { PHRASE("Passives"), "passives", CELL_WHOLE },
-        { PHRASE("Detractors"), "detractors", CELL_WHOLE },
-        { "CSAT", "csat_responses", CELL_WHOLE, PHRASE("Responses") },
-        { "CSAT", "csat_satisfied", CELL_WHOLE, PHRASE("Satisfied") },
-        { "CES", "ces_responses", CELL_WHOLE, PHRASE("Responses") },
+        { "NPS", "nps", CELL_DECIMAL, NULL, "collected.nps" },
+        { "NPS", "nps_low", CELL_DECIMAL, PHRASE("lower bound"), "collected.nps" },
+        { "NPS", "nps_high", CELL_DECIMAL, PHRASE("upper bound"), "collected.nps" },
+        { "NPS", "previous.nps", CELL_DECIMAL, PHRASE("Previous period"), "collected.nps" },
+        { PHRASE("Promoters"), "promoter_share", CELL_PERCENT, NULL, "collected.nps" },
+        { PHRASE("Passives"), "passive_share", CELL_PERCENT, NULL, "collected.nps" },
+        { PHRASE("Detractors"), "detractor_share", CELL_PERCENT, NULL, "collected.nps" },
+        { "CSAT", "csat", CELL_PERCENT_AS_IS, NULL, "collected.csat" },
+        { "CSAT", "previous.csat", CELL_PERCENT_AS_IS, PHRASE("Previous period"), "collected.csat" },
+        { "CES", "ces", CELL_DECIMAL, NULL, "collected.ces" },
+        { "CES", "previous.ces", CELL_DECIMAL, PHRASE("Previous period"), "collected.ces" },
+        { "NPS", "nps_change", CELL_DECIMAL, PHRASE("Change"), "collected.nps" },
+        { "NPS", "nps_responses", CELL_WHOLE, PHRASE("Responses"), "collected.nps" },
+        { PHRASE("Promoters"), "promoters", CELL_WHOLE, NULL, "collected.nps" },
+        { PHRASE("Passives"), "passives", CELL_WHOLE, NULL, "collected.nps" },
+        { PHRASE("Detractors"), "detractors", CELL_WHOLE, NULL, "collected.nps" },
+        { "CSAT", "csat_responses", CELL_WHOLE, PHRASE("Responses"), "collected.csat" },
+        { "CSAT", "csat_satisfied", CELL_WHOLE, PHRASE("Satisfied"), "collected.csat" },
+        { "CES", "ces_responses", CELL_WHOLE, PHRASE("Responses"), "collected.ces" },
         { 0 },
 };
 
@@ -122,6 +125,18 @@ static const ExportColumn *columns_read(const JsonValue *list, Arena *arena)
         return columns;
 }
 
+static const ExportColumn *columns_select(const ExportColumn *all, const JsonValue *data, Arena *arena)
+{
+        size_t count = 0;
+        while (all[count].path)
+                count++;
+        ExportColumn *selected = arena_array(arena, ExportColumn, count + 1), *next = selected;
+        for (const ExportColumn *column = all; column->path; column++)
+                if (!column->condition || json_is_true(view_value(data, text_from(column->condition))))
+                        *next++ = *column;
+        return selected;
+}
+
 static void heading_put(Spreadsheet *s, const ExportColumn *column)
 {
         Arena *arena = s->out->arena;
@@ -161,8 +176,8 @@ bool table_export(Buffer *out, const char *page, Text table, const JsonValue *da
         if (i == COUNT_OF(TABLES))
                 return false;
         const ExportTable *t = &TABLES[i];
-        const ExportColumn *columns =
-                t->columns ? t->columns : columns_read(json_get(data, TEXT("columns")), out->arena);
+        const ExportColumn *columns = t->columns ? columns_select(t->columns, data, out->arena)
+                                                 : columns_read(json_get(data, TEXT("columns")), out->arena);
         buffer_put_literal(out, SPREADSHEET_BOM);
         for (const ExportColumn *column = columns; column->path; column++)
                 heading_put(&s, column);

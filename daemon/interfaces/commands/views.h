@@ -382,15 +382,17 @@ static const char REPORT[] =
 #define SCORE_LINE(title, key) \
         "{?" key "_responses}" title "{" key "_text:>15} {" key "_responses:>10}  {" key "_range:17}{previous." key "_text}\n{/}"
 #define SCORE_CELL(key) "{?" key "_range}{" key "_text:>8}{;}       -{/}"
+#define SCORE_CELLS \
+        "{responses:>9}{?collected.nps}" SCORE_CELL("nps") "{nps_change_text:>8}{/}" \
+        "{?collected.csat}" SCORE_CELL("csat") "{/}{?collected.ces}" SCORE_CELL("ces") "{/}\n"
 static const char SCORES[] =
         "{*data}{?from}{from} to {;}until {/}{until}{?only}, {?is_only_person}{only:person}{;}{only:log}{/}{/}: "
         "{*total}{?responses}{responses:+response}\n\n{<21}{/}responses  95% interval     previous period\n"
         SCORE_LINE("NPS ", "nps") SCORE_LINE("CSAT", "csat") SCORE_LINE("CES ", "ces")
         "{?promoter_text}{promoter_text} promoters, {passive_text} passives, {detractor_text} detractors\n{/}{;}no data\n{/}{/}"
-        "{?groups}\n{by:25}responses     NPS  change    CSAT     CES\n"
-        "{*groups}{<25}{?name}{?is_by_person}{name:person=24}{;}{name:name=24}{/}{;}(none){/}{/}"
-        "{responses:>9}" SCORE_CELL("nps") "{nps_change_text:>8}"
-        SCORE_CELL("csat") SCORE_CELL("ces") "\n{/}{/}{/}";
+        "{?groups}\n{by:25}responses{?collected.nps}     NPS  change{/}{?collected.csat}    CSAT{/}{?collected.ces}     CES{/}\n"
+        "{*groups}{<25}{?name}{?is_by_person}{name:person=24}{;}{name:name=24}{/}{;}(none){/}{/}" SCORE_CELLS "{/}"
+        "{*total}{<25}total{/}" SCORE_CELLS "{/}{/}{/}";
 
 static const char TOPICS[] =
         "{*data}{?from}{from} to {;}until {/}{until}: {comments:+comment}, {unmatched} without a topic\n"

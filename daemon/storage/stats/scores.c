@@ -419,6 +419,15 @@ static Text territory_row_name(const Roster *roster, Text name, WallTime now)
         return row ? row->pattern : name;
 }
 
+static Text scope_name_resolve(const Roster *roster, const ScoreSelection *selection, WallTime now)
+{
+        if (selection_has_scope(selection, SCORES_BY_TERRITORY))
+                return territory_row_name(roster, selection->name, now);
+        if (selection->name.data && score_grouping_is_of_people(selection->scope))
+                return roster_canonical_id(roster, selection->name);
+        return selection->name;
+}
+
 int scores_sum(Store *store, const Config *config, const ScoreQuery *query, Arena *arena, ScoreTable *ret)
 {
         const ScoreSelection *selection = &query->selection;
@@ -426,9 +435,7 @@ int scores_sum(Store *store, const Config *config, const ScoreQuery *query, Aren
         CLEANUP(arena_freep) Arena *memory = arena_new(256);
         CLEANUP(arena_freep) Arena *scratch = arena_new(256);
         ScoreScan scan = { config, query, arena, memory, scratch };
-        scan.table.scope_name = selection_has_scope(selection, SCORES_BY_TERRITORY)
-                                        ? territory_row_name(&config->roster, selection->name, query->now)
-                                        : selection->name;
+        scan.table.scope_name = scope_name_resolve(&config->roster, selection, query->now);
         const int r = selection_uses(selection, SCORES_BY_FIELD)
                               ? field_scores_sum(store, &scan)
                               : store_scores(store, query->previous_from, query->until, cell_add, &scan);

@@ -194,3 +194,11 @@ def test_reports_and_scores_name_a_group_by_its_commonest_spelling(env: Env) -> 
     s.send([response(f"r{i}", "eva", name, nps=2) for i, name in enumerate(("KIM LEE", "Kim Lee", "Kim Lee", "kim lee", "Kim Lee"))])
     eventually(lambda: s.daemon.ctl("report")["all"]["cases"] == 5, "each response has a case")
     assert [group["name"] for group in (s.daemon.ctl("report", "--by", "engineer")["groups"][0], s.groups("--by", "engineer")[0])] == ["Kim Lee"] * 2
+
+
+def test_tables_have_a_total_and_only_the_scores_that_are_collected(env: Env) -> None:
+    company = Company(env).start(*(complaint(f"c{i}", "ana") for i in range(5)))        # Its survey has NPS and CSAT.
+    *_, last = spreadsheet(company.page("ines", "report", "page=scores&export").body)
+    assert (last["Name"], last["NPS"]) == ("Total", "-100") and "CSAT (%)" in last and "CES" not in last
+    text = company.output("scores", "--by", "rep", "--only", "rep=Ana Lima")
+    assert text.splitlines()[-1].split() == ["total", "5", "-100", "-"] and "CES" not in text, text
