@@ -46,6 +46,8 @@ Text page_deadline(const PageView *p, WallTime t); /* Formats a time so that it 
 Text page_time_input_value(const PageView *p, WallTime t); /* Formats a time for a datetime-local input. */
 /* Writes an open case's response deadline, unless an appointment stands in its place, and what became of that. */
 void page_call_due_write(const PageView *p, const Case *c);
+/* Imported history has no first deadline in reports, so pages name none either. */
+bool page_case_lacks_deadline(const PageView *p, const Case *c);
 Text page_token(const PageView *p, const Case *c, int32_t sequence);  /* Returns the token for the user's link to a case. */
 /* Returns the token for a link to the case as it is now. */
 Text page_listed_token(const PageView *p, const Case *c);

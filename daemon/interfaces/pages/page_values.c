@@ -30,8 +30,7 @@ static WallTime shown_call_due_time(const Case *c, CallProgress progress, WallTi
         return case_is_overdue(c, now) ? call_due_at(c) : WALL_NONE;
 }
 
-/* Imported history has no first deadline in reports, so pages name none either. */
-static bool case_lacks_deadline(const PageView *p, const Case *c)
+bool page_case_lacks_deadline(const PageView *p, const Case *c)
 {
         return c->state == CASE_OPEN && c->mode == MODE_TOO_OLD && c->epoch <= 1 &&
                store_case_is_history(session_store(p->session), c->number) > 0;
@@ -41,7 +40,7 @@ void page_call_due_write(const PageView *p, const Case *c)
 {
         const CallProgress progress = call_progress(c, p->now);
         const bool is_ahead = progress.stage == CALL_APPOINTMENT_AHEAD;
-        const bool lacks_deadline = case_lacks_deadline(p, c);
+        const bool lacks_deadline = page_case_lacks_deadline(p, c);
         const WallTime due_at = lacks_deadline ? WALL_NONE : shown_call_due_time(c, progress, p->now);
         json_field_bool(&p->q->json, "is_only_waiting", lacks_deadline && !wall_is_set(c->agreed_at) && !is_ahead);
         json_members(&p->q->json, J_TEXT("ends", page_deadline(p, due_at)),

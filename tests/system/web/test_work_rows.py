@@ -65,3 +65,5 @@ def test_imported_history_has_no_call_deadline(env):
     assert "Call was due by" in company.page("ana", "cases", "search=Lena").text
     listed = company.page("ana", "cases", "search=Olga")
     assert not re.search("was due by|verdue since|Call by", listed.text + listed.follow("Olga").text)
+    company.ctl("plan", 1, "--by", "ana", "--at", "in 2 days")
+    assert "Call by" not in company.page("ana").text.partition("Olga")[2], "nor beside a planned call"
