@@ -196,17 +196,6 @@ static int account_breakdown_is_available(const Dashboard *d)
         return store_case_exists(d->request->store, &filter);
 }
 
-/* Returns what the period's cases have lost since its end, or NAN if that is hidden. No other tile would show it. */
-static double revenue_lost_later(const Figures *all)
-{
-        const Figure *of_cases = &all->of[FIGURE_LOST], *in_period = &all->of[FIGURE_LOST_IN_PERIOD];
-        if (!of_cases->is_enough || !in_period->is_enough)
-                return NAN;
-        return round(100 *
-                     (of_cases->moments.sum + all->of[FIGURE_LOST_EARLIER].moments.sum - in_period->moments.sum)) /
-               100;
-}
-
 /* Writes the links of the comparison: the groupings that have something to compare, and the current one. */
 static void groupings_write(const Dashboard *d, unsigned varying, bool has_accounts)
 {
@@ -264,7 +253,6 @@ int dashboard_write(const PageView *view, const ReportRequest *request, const Su
         json_members(d.w, J_TEXT("only_unit", d.unit), J_TEXT("scores_by", grouping_for_scores(&d)),
                      J_BOOL("has_rep_pages", rep_pages_are_accessible(&d, summary->table.by[0])));
         figure_columns_write(d.w, request->config, &summary->table.all, query->by[0], request->notation.language);
-        json_field_number(d.w, "lost_later", revenue_lost_later(&summary->table.all));
         unit_names_write(&d);
         groupings_write(&d, summary->table.varying, has_accounts > 0);
         r = causes_write(&d, summary);

@@ -59,7 +59,8 @@ static int unread_note_write(const PageView *p, const Case *c, Arena *scratch)
 
 void page_work_kind_and_due_write(const PageView *p, const WorkItem *item, const Case *c)
 {
-        const bool is_due_by_deadline = c->state == CASE_OPEN && !wall_is_set(c->agreed_at) && !page_case_lacks_deadline(p, c);
+        const bool is_due_by_deadline =
+                c->state == CASE_OPEN && !wall_is_set(c->agreed_at) && !page_case_lacks_deadline(p, c);
         const WallTime deadline = is_due_by_deadline ? c->window_ends_at : WALL_NONE;
         json_members(&p->q->json, J_WORD("kind", work_rules(item->kind)->name), J_TEXT("due", page_time(p, item->due)),
                      J_TEXT("due_by", page_deadline(p, item->due)), J_BOOL("is_overdue", item->is_overdue),

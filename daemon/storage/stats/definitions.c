@@ -379,6 +379,8 @@ void figures_write_labelled(JsonWriter *w, const Figures *figures, const char *k
         const Figure *in_time = &figures->of[FIGURE_IN_TIME];
         const bool hides_missed = !in_time->is_enough && !in_time->shows_part && in_time->moments.n > 0;
         json_field_number(w, "missed", hides_missed ? NAN : (double)in_time->moments.n - in_time->moments.sum);
+        const bool shows_losses = figures->of[FIGURE_LOST].is_enough && figures->of[FIGURE_LOST_IN_PERIOD].is_enough;
+        json_field_number(w, "lost_later", shows_losses ? figures->lost_later : NAN);
 }
 
 void figures_funnel_write(JsonWriter *w, const FigureTable *table, int64_t at_least, const Notation *notation)

@@ -28,6 +28,8 @@ static const ReportFeature FIGURE_FEATURES[FIGURE_MAX] = {
         [FIGURE_NOT_ASKED] = FEATURE_CLOSING_QUESTION,
 };
 
+static const char *const LOST_LATER = PHRASE("Lost after this period");
+
 static bool has_resolution_deadline(const Config *config)
 {
         for (size_t i = 0; i < config->policy_count; i++)
@@ -94,6 +96,7 @@ void figure_labels_write(JsonWriter *w, const Language *language)
         for (Subset subset = 0; subset < SUBSET_MAX; subset++)
                 if (subset < SUBSET_FUNNEL || subset >= SUBSET_WAITING)
                         json_field_text(w, subset_key(subset), subset_label(subset, language, words));
+        json_field_text(w, "lost_later", text_from(phrase(language, LOST_LATER)));
         json_close(w, '}');
 }
 
@@ -162,6 +165,8 @@ void figure_columns_write(JsonWriter *w, const Config *config, const Figures *al
         for (FigureId id = 0; id < FIGURE_MAX; id++)
                 if (!figure_is_off(config, all, id))
                         figure_columns_of(&c, id);
+        if (feature_is_used(config, all, FEATURE_REVENUE))
+                column_write(&c, text_from(phrase(language, LOST_LATER)), TEXT("lost_later"), "money");
         count_column_write(&c, SUBSET_MISSED, "missed");
         count_column_write(&c, SUBSET_DELAYED, "delayed");
         count_column_write(&c, SUBSET_EXCUSED, "excused");

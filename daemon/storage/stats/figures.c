@@ -606,8 +606,11 @@ static void revenue_count(Counting *k, const RevenueCase *c)
                 k->numbers[k->query->by[i]] = c->labels[i];
                 rows[count++] = group_of(k, i);
         }
-        for (size_t row = 0; row < count; row++)
+        const bool is_lost_later = !c->is_lost_in_period && revenue_figure(c, FIGURE_LOST) > 0;
+        for (size_t row = 0; row < count; row++) {
                 rows[row]->has_unreadable |= !c->is_readable;
+                rows[row]->lost_later += is_lost_later ? c->worth : 0;
+        }
         k->all.unvalued_losses += c->class == VALUE_LOST && isnan(c->worth) && k->config->reports.value != FIELD_ID;
         for (FigureId id = 0; id < FIGURE_LOST_IN_PERIOD; id++) {
                 const double x = FIGURE_KINDS[id].quantity == QUANTITY_MONEY ? revenue_figure(c, id) : NAN;

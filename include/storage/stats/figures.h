@@ -130,6 +130,7 @@ typedef struct Figures {
         int64_t waiting, overdue; /* as of now */
         int64_t contacted, unresolved, contacted_by_age[AGE_MAX]; /* as of now */
         int64_t noes, resolutions_missed; /* These count attempts, of which a case may have several. */
+        double lost_later;   /* The part of FIGURE_LOST that was recorded after the period. */
         bool has_unreadable; /* It counts a case that the reader may not read in full. */
         Figure of[FIGURE_MAX];
 } Figures;
