@@ -5,12 +5,13 @@ from __future__ import annotations
 import json
 import re
 import sqlite3
+import subprocess
 from collections import Counter, defaultdict
 from urllib.parse import urljoin
 from urllib.request import urlopen
 
 from harness.chats import CHATS, channel, checked, page
-from harness.core import PEOPLE, Env, eventually, person
+from harness.core import CTL, PEOPLE, Env, eventually, person
 from mocks.receivers import Receivers
 from web.test_page import Phone, list_token
 
@@ -89,6 +90,7 @@ def test_a_list_reaches_every_receiver_and_is_answered_one_by_one(env: Env) -> N
     assert [entry["data"]["case"]["number"] for entry in told["entries"]] == told["cases"][:10]
     assert [(row["case"], row["held"]) for row in daemon.ctl("deliveries", "--list", told["list"], "--limit", 100)] == [
         (number, "storm") for number in told["cases"]]
+    assert "held for grouping" in subprocess.check_output([CTL, "-s", daemon.socket, "deliveries", "--list", str(told["list"])], text=True)
 
     got = {chat.type: bodies(receivers, chat.path) for chat in CHATS}
     assert len(got.pop("pagerduty")) == 60, "a pager has an incident for each case"

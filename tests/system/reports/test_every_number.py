@@ -1,4 +1,4 @@
-"""Over a simulated year, each number on the Reports page equals the same number in the export and in the list behind it."""
+"""Over a simulated year, each number on the report pages equals the same number in the export and in the list behind it."""
 
 from __future__ import annotations
 
@@ -24,6 +24,8 @@ ROW_LINKS_PER_TABLE = 6
 CENT = Decimal("0.01")
 NO_NUMBER = ("–", "not enough data", "not known yet", "most are still open")
 HOURS = {"min": Decimal(1) / 60, "h": Decimal(1), "days": Decimal(24)}
+SCORE_HEADINGS = {"Previous period": "NPS: Previous period", "Change": "NPS: Change"} | {
+    name: f"{name} (%)" for name in ("Promoters", "Passives", "Detractors")}
 COUNTS = re.compile(r"([\d,]+) of ([\d,]+)")
 
 Row = dict[str, str]
@@ -88,7 +90,7 @@ def number_in(label: str, cell: Element, more: str = "") -> Number:
 def tiles(main: Element) -> Iterator[Number]:
     for title, value, *notes in main.findall("dl[@class='figures']/div"):
         label = text_of(title)
-        if label == "NPS":      # belongs to the Scores page
+        if label == "NPS":      # see check_scores_of_report()
             continue
         yield number_in(label, value, next((text_of(note) for note in notes[:1] if COUNTS.match(text_of(note))), ""))
         for note in notes:
@@ -96,6 +98,8 @@ def tiles(main: Element) -> Iterator[Number]:
                 number = number_in("Revenue lost from earlier cases", note)
                 number.text = number.text.partition(": ")[2]
                 yield number
+            elif text_of(note).startswith("Lost after this period: "):
+                yield Number(*text_of(note).split(": "))
 
 
 def card_rows(main: Element) -> Iterator[Number]:
@@ -220,7 +224,7 @@ class Audit:
                 self.expect("hidden", not any(visible), heading, "rows have values but the total has none")
                 continue
             excess = sum(visible) - Decimal(total[heading])
-            tolerance = CENT * len(rows) if heading.startswith("Revenue") else 0
+            tolerance = CENT * len(rows) if heading.startswith(("Revenue", "Lost")) else 0
             self.expect("column sum", (abs(excess) if len(visible) == len(rows) else excess) <= tolerance, heading, total[heading], excess)
 
     def check_comparison(self, page: Page, main: Element, rows: list[Row], total: Row, by: str) -> None:
@@ -277,20 +281,60 @@ class Audit:
         if by == "cause":
             self.check_rankings(page, main)
 
+    def compare_score(self, number: Number, row: Row) -> None:
+        heading = SCORE_HEADINGS.get(number.label, number.label)
+        if number.counts:
+            exported = (Decimal(row[number.label]), Decimal(row["NPS: Responses"]))
+            self.expect("scores", exported == number.counts, row["Name"], number, exported)
+        if number.text in ("", "no data", *NO_NUMBER):
+            self.expect("hidden", not row[heading], row["Name"], number, row[heading])
+        else:
+            self.expect("scores", abs(Decimal(row[heading]) - decimal(number.text)) <= Decimal("0.55"), row["Name"], number, row[heading])
+
+    def check_scores_page(self, page: Page) -> None:
+        self.query, main = urlsplit(page.url).query, Tree(page).main
+        *rows, total = spreadsheet(page.follow("Export CSV").body)
+        for title, value, *notes in main.findall("dl[@class='figures']/div"):
+            self.compare_score(number_in(text_of(title), value, "".join(map(text_of, notes)) if text_of(title) != "NPS" else ""), total)
+        for (_, numbers), row in zip(table_rows(main.find(".//table[@class='groups']")), [*rows, total], strict=True):
+            for number in numbers:
+                self.compare_score(number, row)
+        counts = ("Responses", "NPS: Responses", "Promoters", "Passives", "Detractors")
+        self.add_up(rows, {heading: total[heading] for heading in counts})
+
+    def check_scores_of_report(self, report: Page) -> None:
+        """The report's NPS tile, and then each grouping of the Scores page that it links to."""
+        [(_, value, *_)] = [tile for tile in Tree(report).main.findall("dl[@class='figures']/div") if text_of(tile[0]) == "NPS"]
+        scores = Page(urljoin(report.url, value.find("a").get("href")))
+        self.compare_score(number_in("NPS", value), spreadsheet(scores.follow("Export CSV").body)[-1])
+        for link in scores.links:
+            if link.attributes["href"].endswith("#comparison"):
+                self.check_scores_page(scores.open(link))
+
+    def check_team_page(self) -> None:
+        page, self.query = self.company.page(self.who, "board"), "board"
+        [number] = [number for number in tiles(Tree(page).main) if number.label == "Contacted on time"]
+        for table in ("unit", "territory"):
+            *rows, total = spreadsheet(page.follow(f"Contacted on time by {table}").body)
+            self.compare_with_export(number, total)
+            self.add_up(rows, total)
+
 
 def test_page_export_and_lists_agree_on_every_number_of_a_year(env: Env) -> None:
     company = company_with_history(env, reps=12, days=365, count=400).start()
     audit = Audit(company)
     for who in READERS:
         audit.who = who
+        audit.check_team_page()
         for period in ("period=all", f"from={day(-200)}&until={day(-110)}"):
             by_cause = company.page(who, "report", f"{period}&by=cause")
             groupings = {link.text: link for link in by_cause.links if link.attributes["href"].endswith("#comparison")}
             assert groupings.keys() >= {"Rep", "Territory", "Week", "Month", "Product"}, groupings.keys()
             audit.check_page(by_cause)
+            audit.check_scores_of_report(by_cause)
             for link in groupings.values():
                 audit.check_page(by_cause.open(link))
     assert not audit.faults, "\n".join(audit.faults)
     least = {"export": 4000, "hidden": 200, "column sum": 500, "trend": 20, "list total": 50, "list figure": 80, "list shares": 25,
-             "list amounts": 10}
+             "list amounts": 10, "scores": 1000}
     assert all(audit.checked[kind] >= count for kind, count in least.items()), audit.checked
