@@ -84,6 +84,7 @@ def search_rows(pair: Pair) -> Iterator[Row]:
 
 def account_rows(pair: Pair) -> Iterator[Row]:
     yield row(f"Accounts page over 100,000 cases of 20,000 accounts, ms{release_note(pair)}", pair, "accounts", at_most=300)
+    yield row("- searched by name, ms", pair, "search", at_most=300)
     yield row("- one account's page, ms", pair, "account", at_most=50)
     yield row("- the cases by value, ms", pair, "by_value")
 
