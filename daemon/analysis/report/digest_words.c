@@ -130,8 +130,10 @@ static Text improvement_url(const Digesting *g, const Improvement *m)
 static Text figure_text(const Digesting *g, const Figures *figures, FigureId id)
 {
         const Figure *f = &figures->of[id];
-        if (!f->is_enough)
-                return say(g, PHRASE("not enough data"));
+        if (!f->is_enough) { /* A small group's counts take the place of its percentage. */
+                const Text counts = figure_counts(f, FIGURE_KINDS[id].quantity, &g->notation, g->arena);
+                return counts.data ? counts : say(g, PHRASE("not enough data"));
+        }
         const Text text = quantity_text(FIGURE_KINDS[id].quantity, f->estimate.value, &g->notation, g->arena);
         return text.data ? text : say(g, PHRASE("not known yet"));
 }
@@ -164,7 +166,8 @@ static void number_write(const Digesting *g, DigestNumber number)
 
 static Text counts_text(const Digesting *g, const Figures *figures, FigureId id)
 {
-        return figure_counts(&figures->of[id], FIGURE_KINDS[id].quantity, &g->notation, g->arena);
+        const Figure *f = &figures->of[id];
+        return f->is_enough ? figure_counts(f, FIGURE_KINDS[id].quantity, &g->notation, g->arena) : TEXT_NONE;
 }
 
 static void figure_number_write(const Digesting *g, FigureId id)
@@ -176,7 +179,7 @@ static void figure_number_write(const Digesting *g, FigureId id)
                 .text = figure_text(g, now, id),
                 .before = figure_text(g, before, id),
                 .url = figure_url(g, 0, now, id),
-                .counts = figure_basis(now, id, &g->notation, g->arena),
+                .counts = now->of[id].is_enough ? figure_basis(now, id, &g->notation, g->arena) : TEXT_NONE,
                 .counts_before = counts_text(g, before, id),
                 .is_number = now->of[id].is_enough && isfinite(now->of[id].estimate.value),
         });

@@ -364,8 +364,8 @@ static const char REPORT[] =
         "{?untold}not counted: {untold:+case} in units where nobody is notified\n{/}\n"
         "{<48}{/}{<22}basis{/}95% interval\n"
         "{*definitions}{?is_hidden}{;}{?key!=cost}{?key=in_time_own,working_wait,kept_confirmed,lost_earlier}{title}\n{<31}{/}{;}{title:31}{/}"
-        "{*figure}{?text}{text:>15}{;}{?is_enough}  not yet known{;}not enough data{/}{/}"
-        "{?range}  {<22}{?basis}{basis}{;}n = {n}{/}{/}{range}{;}{?basis}  {basis}{/}{/}{/}\n{/}{/}{/}"
+        "{*figure}{?text}{text:>15}{;}{?basis}{basis:>15}{;}{?is_enough}  not yet known{;}not enough data{/}{/}{/}"
+        "{?range}  {<22}{?basis}{basis}{;}n = {n}{/}{/}{range}{/}{/}\n{/}{/}{/}"
         "{?added}{~0}{added}{/}\n{/}" FUNNEL_TEXT
         "{?groups}{?by=rep}" GROUP_TABLE("in_time_own", "working_wait", "recovery") "{;}" GROUP_TABLE("in_time", "wait", "recovery") "{/}"
         "{?all.cost.n|all.lost_in_period.n}{?has_kept}" GROUP_TABLE("kept", "at_risk", "lost_in_period")

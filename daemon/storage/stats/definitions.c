@@ -344,7 +344,7 @@ Text figure_basis(const Figures *figures, FigureId id, const Notation *notation,
 {
         const Figure *f = &figures->of[id];
         const Text counts = figure_counts(f, FIGURE_KINDS[id].quantity, notation, arena);
-        if (!counts.data || subset_part((Subset)id) != PART_DEADLINE)
+        if (!counts.data || !f->is_enough || subset_part((Subset)id) != PART_DEADLINE)
                 return counts;
         return phrase_with(arena, notation->language, PHRASE("%part% of %n% deadlines"),
                            { "part", localize_whole(f->moments.sum, notation, arena) },

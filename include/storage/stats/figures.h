@@ -212,7 +212,8 @@ bool fact_value(const Fact *fact, FigureId id, WallTime now, double *ret);
  * may not be shown are null. */
 void figure_write(JsonWriter *w, const Figures *figures, FigureId id, const Notation *notation);
 Text figure_counts(const Figure *f, Quantity quantity, const Notation *notation, Arena *arena); /* absent if it is hidden */
-/* Returns the counts behind a share with their unit, such as "95 of 173 deadlines"; absent if they are hidden. */
+/* Returns the counts behind a share with their unit, such as "95 of 173 deadlines", or a small group's "2 of 3". The
+ * result is absent if they are hidden. */
 Text figure_basis(const Figures *figures, FigureId id, const Notation *notation, Arena *arena);
 /* Writes the name, the counts and each figure, under its key, as members of an open JSON object. */
 void figures_write(JsonWriter *w, const Figures *figures, const Notation *notation);
