@@ -241,6 +241,16 @@ static void summary_members_write(const Reporting *p, FigureGroups causes, const
         json_field_bool(w, "has_kept", !figure_is_off(p->config, &p->table.all, FIGURE_KEPT));
 }
 
+/* Causes are ranked by the period's own cases, so a row that has only earlier cases' losses or deadlines is left out. */
+static void causes_without_cases_drop(FigureGroups *causes)
+{
+        size_t kept = 0;
+        for (size_t i = 0; i < causes->count; i++)
+                if (causes->items[i].cases > 0)
+                        causes->items[kept++] = causes->items[i];
+        causes->count = kept;
+}
+
 int summary_write(const ReportRequest *request, const FigureQuery *selection, Summary *ret)
 {
         const ReportPeriod *period = &request->period;
@@ -279,10 +289,11 @@ int summary_write(const ReportRequest *request, const FigureQuery *selection, Su
                 if (r < 0)
                         return r;
         }
+        causes_without_cases_drop(&p.table.by[OF_CAUSES]);
         FigureGroups causes = p.table.by[OF_CAUSES];
         const Figures *rest =
                 causes.count > 0 && !causes.items[causes.count - 1].name.data ? &causes.items[--causes.count] : NULL;
-        *ret = (Summary){ p.query, p.table, causes, rest && rest->cases > 0 ? rest : NULL };
+        *ret = (Summary){ p.query, p.table, causes, rest };
         summary_members_write(&p, causes, ret->no_cause);
         return 0;
 }

@@ -191,3 +191,14 @@ def test_a_list_says_when_its_cases_have_more_deadlines_than_rows(env: Env) -> N
     company.ctl("contact", 1, "--by", "ana")
     listed = company.page("joe", "report").follow("100%")
     assert total(listed) == 5 and "counts 6 deadlines" in listed.text and company.ctl("report")["all"]["in_time"]["n"] == 6
+
+
+def test_the_cause_of_an_earlier_cases_loss_is_not_ranked_among_this_periods_causes(env: Env) -> None:
+    company = Company(env)
+    company.files["sources.d/survey.conf"]["source.fields"]["value"] = {"at": "customer.value", "type": "number", "unit": "EUR"}
+    company.start(complaint("old", "ana", hours_ago=24 * 40, value=600), *(complaint(f"c{n}", "ana", hours_ago=30, value=5) for n in range(5)))
+    company.ctl("contact", 1, "--by", "ana")
+    company.ctl("close", 1, "--by", "ana", "--outcome", "lost", "--cause", "billing")
+    assert not re.search("common cause|Causes are known", company.page("joe", "report").text)
+    by_cause = company.ctl("report", "--by", "cause")
+    assert by_cause["causes"] == [] and [row["lost_in_period"]["value"] for row in by_cause["groups"]] == [600, 0]
