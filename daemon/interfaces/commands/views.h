@@ -347,6 +347,11 @@ static const char SIGNALS[] =
 #define CELL(figure) \
         "{*" figure "}{?text}{text:>14}{;}{?part!=}{?n>9}{part:>8}{;}{part:>9}{/} of {n}{;}             -{/}{/}{/}"
 #define GROUP_NAME "{<person=17}{?name}{?by=rep,manager}{name:person=17}{;}{name:name=17}{/}{;}(none){/}{/}"
+#define FIGURE_LINES(test) \
+        "{*definitions}{?is_hidden}{;}{?" test "}" \
+        "{?key=in_time_own,working_wait,kept_confirmed,lost_earlier}{title}\n{<31}{/}{;}{title:31}{/}" \
+        "{*figure}{?text}{text:>15}{;}{?basis}{basis:>15}{;}{?is_enough}  not yet known{;}not enough data{/}{/}{/}" \
+        "{?range}  {<22}{?basis}{basis}{;}n = {n}{/}{/}{range}{/}{/}\n{/}{/}{/}"
 /* The labels are too long for column headings, so they stand above the table. */
 #define GROUP_TABLE(a, b, c) \
         "\n(1) {labels." a "}\n(2) {labels." b "}\n(3) {labels." c "}\n" \
@@ -363,9 +368,8 @@ static const char REPORT[] =
         "{?unvalued_losses}lost with no known value, so not included in the totals: {unvalued_losses:+case}\n{/}"
         "{?untold}not counted: {untold:+case} in units where nobody is notified\n{/}\n"
         "{<48}{/}{<22}basis{/}95% interval\n"
-        "{*definitions}{?is_hidden}{;}{?key!=cost}{?key=in_time_own,working_wait,kept_confirmed,lost_earlier}{title}\n{<31}{/}{;}{title:31}{/}"
-        "{*figure}{?text}{text:>15}{;}{?basis}{basis:>15}{;}{?is_enough}  not yet known{;}not enough data{/}{/}{/}"
-        "{?range}  {<22}{?basis}{basis}{;}n = {n}{/}{/}{range}{/}{/}\n{/}{/}{/}"
+        FIGURE_LINES("key!=kept,kept_confirmed,at_risk,cost,lost,lost_earlier,lost_in_period")
+        FIGURE_LINES("key=kept,kept_confirmed,at_risk,lost_in_period") FIGURE_LINES("key=lost,lost_earlier")
         "{?added}{~0}{added}{/}\n{/}" FUNNEL_TEXT
         "{?groups}{?by=rep}" GROUP_TABLE("in_time_own", "working_wait", "recovery") "{;}" GROUP_TABLE("in_time", "wait", "recovery") "{/}"
         "{?all.cost.n|all.lost_in_period.n}{?has_kept}" GROUP_TABLE("kept", "at_risk", "lost_in_period")
