@@ -35,8 +35,8 @@ typedef struct ExportColumn {
         const char *path; /* The path of the value in a row, in the syntax of view_value(). */
         CellFormat format;
         const char *qualifier; /* follows the heading; may be NULL */
-        const char *
-                condition; /* The path of a flag in the page's data, without which the column is left out; may be NULL. */
+        /* The path of a flag in the page's data, without which the column is left out; may be NULL. */
+        const char *condition;
 } ExportColumn;
 
 static const ExportColumn OWNERS[] = {
