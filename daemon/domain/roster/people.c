@@ -403,6 +403,12 @@ Text roster_manager(const Roster *roster, Party p, WallTime at)
         return id;
 }
 
+Text roster_manager_of_id(const Roster *roster, Text id, WallTime at)
+{
+        const Party party = roster_party_or_leaver(roster, id, at);
+        return party_is_somebody(party) ? roster_manager(roster, party, at) : TEXT_NONE;
+}
+
 Text roster_director(const Roster *roster, Party p, WallTime at)
 {
         if (party_director(p).len > 0)

@@ -315,6 +315,11 @@ bool fact_is_in(const Fact *f, FactPart parts, Subset subset, WallTime now)
         return subset == SUBSET_DELAYED ? fact_is_delayed(f) : fact_is_excused(f);
 }
 
+bool figures_have_amounts(const Figures *figures)
+{
+        return figures->of[FIGURE_COST].moments.n + figures->of[FIGURE_LOST_IN_PERIOD].moments.n > 0;
+}
+
 void figure_write(JsonWriter *w, const Figures *figures, FigureId id, const Notation *notation)
 {
         const Figure *f = &figures->of[id];

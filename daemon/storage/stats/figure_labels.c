@@ -44,8 +44,7 @@ static bool feature_is_used(const Config *config, const Figures *all, ReportFeat
         const bool asks_customers = config->customers.channel && config->customers.sends[MESSAGE_CUSTOMER_RESOLVED];
         switch (feature) {
         case FEATURE_REVENUE:
-                return config->reports.value != FIELD_ID ||
-                       of[FIGURE_COST].moments.n + of[FIGURE_LOST_IN_PERIOD].moments.n > 0;
+                return config->reports.value != FIELD_ID || figures_have_amounts(all);
         case FEATURE_SECOND_SCORE:
                 return config->reports.second_score.us > 0 || of[FIGURE_SECOND_SCORE].moments.n > 0;
         case FEATURE_CONTACT_CONFIRMATION:

@@ -266,10 +266,8 @@ static Text group_name(const Counting *k, const Fact *f, Grouping by)
                 return f->spares_rep ? TEXT_NONE : f->rep;
         if (by == BY_TERRITORY)
                 return roster_retained_territory(roster, f->territory, f->asked_at, now);
-        if (by == BY_MANAGER) {
-                const Party rep = roster_party_or_leaver(roster, f->rep, now);
-                return party_is_somebody(rep) ? roster_manager(roster, rep, now) : TEXT_NONE;
-        }
+        if (by == BY_MANAGER)
+                return roster_manager_of_id(roster, f->rep, now);
         const Text *texts[] = {
                 [BY_UNIT] = &f->unit, [BY_DEPARTMENT] = &f->department, [BY_RULE] = &f->rule, [BY_SOURCE] = &f->source
         };

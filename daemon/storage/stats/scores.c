@@ -116,10 +116,7 @@ static Text territory_canonical_name(const ScoreScan *scan, Text written)
 
 static Text owner_manager(const ScoreScan *scan, Text owner)
 {
-        const Roster *roster = &scan->config->roster;
-        const WallTime now = scan->query->now;
-        const Party party = roster_party_or_leaver(roster, owner, now);
-        const Text manager = party_is_somebody(party) ? roster_manager(roster, party, now) : TEXT_NONE;
+        const Text manager = roster_manager_of_id(&scan->config->roster, owner, scan->query->now);
         return manager.data ? manager : TEXT("");
 }
 

@@ -31,10 +31,9 @@ static void group_hide(const SmallGroups *rules, Grouping by, Figures *group)
         const bool is_total = by == BY_NOTHING && !grouping_is_of_people(rules->scope) && rules->scope != BY_FIELD;
         group->of[FIGURE_LOST_EARLIER].is_enough = is_total || group->cases >= rules->at_least;
         outcomes_hide(group);
-        const Figure *totals = rules->total->of;
-        const bool has_amounts = totals[FIGURE_COST].moments.n + totals[FIGURE_LOST_IN_PERIOD].moments.n > 0;
+        const bool has_amounts = figures_have_amounts(rules->total);
         for (FigureId id = 0; id < FIGURE_MAX && has_amounts && !group->has_unreadable; id++) {
-                const bool lacks_replies = id == FIGURE_KEPT_CONFIRMED && totals[id].moments.n == 0;
+                const bool lacks_replies = id == FIGURE_KEPT_CONFIRMED && rules->total->of[id].moments.n == 0;
                 group->of[id].is_enough |= FIGURE_KINDS[id].quantity == QUANTITY_MONEY && !lacks_replies;
         }
 }

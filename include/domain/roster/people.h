@@ -187,6 +187,8 @@ Text party_manager(Party p);
 Text party_director(Party p);
 /* party_manager(); but if that post is vacant and there is no director, the leaver's own manager. */
 Text roster_manager(const Roster *roster, Party p, WallTime at);
+/* The same for a person, group or leaver with this ID. It is absent if the ID is unknown. */
+Text roster_manager_of_id(const Roster *roster, Text id, WallTime at);
 
 /* A person's; of a group the one that all of its members have. Absent: none, or nobody. */
 Text party_unit(const Roster *roster, Party p, WallTime at);

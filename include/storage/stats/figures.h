@@ -135,6 +135,9 @@ typedef struct Figures {
         Figure of[FIGURE_MAX];
 } Figures;
 
+/* Returns whether any counted case has a value or an amount. */
+bool figures_have_amounts(const Figures *figures);
+
 typedef struct FigureGroups {
         Figures *items;
         size_t count;
