@@ -52,9 +52,23 @@ class Company:
         return self.daemon.ctl("case", self.cases)["case"]["due_at"] > instant_text(self.now) and not self.daemon.ctl("status")["outbox"]["on_their_way"]
 
     def next_working_day(self) -> None:
-        self.now = self.now.replace(hour=16) + timedelta(days=3 if self.now.weekday() == 4 else 1)
+        weekday = self.now.weekday()
+        self.now = self.now.replace(hour=16, minute=0) + timedelta(days=7 - weekday if weekday >= 4 else 1)
         self.clock.run_to(self.now)
         eventually(self.is_day_done, "the day's steps are taken")
+
+    def drain_outbox(self) -> None:
+        """Lets time pass until every queued message has ended. Otherwise the escalations of one day could arrive on the next,
+        and a summary leaves out what its reader has just received."""
+        def is_empty() -> bool:
+            # The count in `status` is up to a second old, so the newest messages are read as well.
+            if not self.daemon.ctl("status")["outbox"]["pending"]:
+                return all(row["state"] != "pending" for row in self.daemon.ctl("deliveries", "--limit", 1000))
+            self.now += timedelta(minutes=5)
+            self.clock.run_to(self.now)
+            return False
+
+        eventually(is_empty, "the outbox is empty")
 
     def summaries(self) -> int:
         """Counts the manager's summaries that name all cases as overdue."""
@@ -78,5 +92,6 @@ def test_overdue_cases_fit_into_64_mib(env: Env, is_outage: bool, cases: int, wo
     company.receivers.clear()
     for _ in range(2):      # for the messages that the outage has held
         company.next_working_day()
+    company.drain_outbox()
     company.await_next_summary()
     assert company.daemon.stop() == 0
