@@ -49,7 +49,8 @@ class Company:
 
     def is_day_done(self) -> bool:
         assert self.daemon.process.poll() is None, f"the daemon has ended:\n{self.daemon.log_tail()}"
-        return self.daemon.ctl("case", self.cases)["case"]["due_at"] > instant_text(self.now) and not self.daemon.ctl("status")["outbox"]["on_their_way"]
+        due_at = self.daemon.ctl("case", self.cases)["case"]["due_at"]      # None while a step waits for the alert's result
+        return due_at is not None and due_at > instant_text(self.now) and not self.daemon.ctl("status")["outbox"]["on_their_way"]
 
     def next_working_day(self) -> None:
         weekday = self.now.weekday()
