@@ -43,11 +43,25 @@ static void a_mails_line_breaks_are_passed_over_and_only_there(void **state UNUS
                 assert_false(base64_read_exactly(text_from(OTHERS[i]), arena, &read));
 }
 
+static void a_long_text_is_read_whatever_its_length(void **state UNUSED)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(256);
+        char bytes[2000];
+        for (size_t i = 0; i < sizeof(bytes); i++)
+                bytes[i] = (char)(i * 7 + i / 256);
+        for (size_t len = 0; len <= sizeof(bytes); len++) {
+                const Text text = { bytes, len };
+                assert_true(text_equal(base64url_read(base64url_write(text, arena), arena), text));
+                arena_reset(arena);
+        }
+}
+
 int main(void)
 {
         const struct CMUnitTest tests[] = {
                 cmocka_unit_test(the_vectors_of_the_standard_hold_both_ways),
                 cmocka_unit_test(a_mails_line_breaks_are_passed_over_and_only_there),
+                cmocka_unit_test(a_long_text_is_read_whatever_its_length),
         };
         return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,45 +1,46 @@
 #include "base/base64.h"
 
-static const char SIGNS[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+#include <limits.h>
+#include <openssl/evp.h>
+
+enum {
+        CHUNK_SIGNS = 1024, /* A multiple of 4. */
+};
 
 void base64_put(Buffer *b, Text bytes)
 {
-        for (size_t i = 0; i < bytes.len; i += 3) {
-                size_t count = MIN_OF(bytes.len - i, (size_t)3);
-                uint32_t bits = 0;
-                for (size_t j = 0; j < 3; j++)
-                        bits = bits << 8 | (j < count ? (uint8_t)bytes.data[i + j] : 0);
-                char signs[] = { SIGNS[bits >> 18], SIGNS[bits >> 12 & 63], '=', '=' };
-                if (count > 1)
-                        signs[2] = SIGNS[bits >> 6 & 63];
-                if (count > 2)
-                        signs[3] = SIGNS[bits & 63];
-                buffer_put(b, (Text){ signs, sizeof(signs) });
-        }
+        must(bytes.len <= INT_MAX / 2);
+        char *out = buffer_room(b, (bytes.len + 2) / 3 * 4 + 1); /* The library appends a NUL. */
+        b->len += (size_t)EVP_EncodeBlock((unsigned char *)out, (const unsigned char *)bytes.data, (int)bytes.len);
 }
 
-static int sign_value(char c)
+static bool is_sign(char c)
 {
-        const char *at = c ? strchr(SIGNS, c) : NULL;
-        return at ? (int)(at - SIGNS) : -1;
+        return char_is_letter(c) || char_is_digit(c) || c == '+' || c == '/';
 }
 
+/* The library takes whole groups of four signs. The bytes that come from filling the last group are not kept. */
+static void chunk_decode(Buffer *b, unsigned char signs[static CHUNK_SIGNS], size_t count)
+{
+        const size_t padded = (count + 3) / 4 * 4;
+        memset(signs + count, 'A', padded - count);
+        must(EVP_DecodeBlock((unsigned char *)buffer_room(b, padded / 4 * 3 + 1), signs, (int)padded) >= 0);
+        b->len += count * 3 / 4;
+}
+
+/* RFC 2045 has other characters ignored. Some mail programs join several padded pieces. */
 Text base64_read(Text text, Arena *arena)
 {
         Buffer b = buffer_in(arena);
-        uint32_t bits = 0;
-        int count = 0;
+        unsigned char signs[CHUNK_SIGNS];
+        size_t count = 0;
         for (size_t i = 0; i < text.len; i++) {
-                int value = sign_value(text.data[i]);
-                if (text.data[i] == '=') /* an end; some put several pieces behind each other */
+                if (is_sign(text.data[i]))
+                        signs[count++] = (unsigned char)text.data[i];
+                const bool is_end = text.data[i] == '=' || i + 1 == text.len;
+                if (count == CHUNK_SIGNS || (is_end && count > 0)) {
+                        chunk_decode(&b, signs, count);
                         count = 0;
-                if (value < 0)
-                        continue;
-                bits = bits << 6 | (uint32_t)value;
-                count += 6;
-                if (count >= 8) {
-                        count -= 8;
-                        buffer_put_char(&b, (char)(bits >> count & 0xff));
                 }
         }
         return buffer_text(&b);
