@@ -2,6 +2,7 @@
 
 #include <openssl/rand.h>
 
+#include "base/hex.h"
 #include "store/channels.h"
 #include "store/erasure_journal.h"
 #include "store/meta.h"
@@ -89,14 +90,11 @@ static int random_word_make(Session *session, const char *name, size_t count, Te
         if (r < 0 || ret->data)
                 return r;
         must(count <= sizeof(bytes) && RAND_bytes(bytes, (int)count) == 1);
-        Buffer hex = buffer_in(session->memory);
-        for (size_t i = 0; i < count; i++)
-                buffer_putf(&hex, "%02x", bytes[i]);
         r = store_begin(session->store);
         if (r >= 0) /* an instance that starts at the same moment may have made it */
                 r = store_meta_get(session->store, name, session->memory, ret);
         if (r >= 0 && !ret->data) {
-                *ret = buffer_text(&hex);
+                *ret = hex_text((Text){ (const char *)bytes, count }, session->memory);
                 session->is_new |= ret == &session->reply_key;
                 r = store_meta_set(session->store, name, *ret);
         }

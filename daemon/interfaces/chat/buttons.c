@@ -4,6 +4,7 @@
 #include <openssl/hmac.h>
 
 #include "base/clock.h"
+#include "base/hex.h"
 #include "chat/press.h"
 #include "web/problem.h"
 
@@ -37,13 +38,10 @@ static bool is_signed_with(Text secret, const WebRequest *r, Text timestamp, Tex
 {
         unsigned char mac[EVP_MAX_MD_SIZE];
         unsigned mac_bytes = 0;
-        Buffer hex = buffer_in(r->arena);
         Text said = arena_textf(r->arena, "v0:" TEXT_F ":" TEXT_F, TEXT_ARG(timestamp), TEXT_ARG(r->body));
         must(HMAC(EVP_sha256(), secret.data, (int)secret.len, (const unsigned char *)said.data, said.len, mac,
                   &mac_bytes));
-        buffer_put_literal(&hex, "v0=");
-        for (unsigned i = 0; i < mac_bytes; i++)
-                buffer_putf(&hex, "%02x", mac[i]);
+        const Text hex = arena_join(r->arena, TEXT("v0="), hex_text((Text){ (const char *)mac, mac_bytes }, r->arena));
         return hex.len == signature.len && CRYPTO_memcmp(hex.data, signature.data, hex.len) == 0;
 }
 

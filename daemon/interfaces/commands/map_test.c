@@ -3,6 +3,7 @@
 
 #include "answers.h"
 #include "base/clock.h"
+#include "base/hex.h"
 #include "classify/judge.h"
 #include "commands/map_test.h"
 #include "config/response_file.h"
@@ -63,17 +64,11 @@ static void counts_write(const MapTest *t, JsonWriter *w)
 
 static bool header_read(Request *q, Text hex, RecordContext *context)
 {
-        Text name;
+        Text name, value;
         if (!hex.data)
                 return true;
-        Buffer value = buffer_in(q->arena);
-        if (text_split(&hex, '=', &name) && hex.len > 0 && hex.len % 2 == 0 &&
-            strspn(arena_lower(q->arena, hex).data, "0123456789abcdef") == hex.len) {
-                for (size_t i = 0; i < hex.len; i += 2)
-                        buffer_put_char(&value,
-                                        (char)strtoul((char[]){ hex.data[i], hex.data[i + 1], '\0' }, NULL, 16));
-                record_context_add_header(context, name, buffer_text(&value), q->arena);
-        }
+        if (text_split(&hex, '=', &name) && hex.len > 0 && hex_decode(hex, q->arena, &value))
+                record_context_add_header(context, name, value, q->arena);
         const SchemaHeader header = record_context_schema(*context);
         return header.confluent.data || header.global_id.data || header.content_id.data || header.message_type.data ||
                request_fail(q, ERROR_USAGE, "--header takes __value_schema_id=HEX or apicurio.value.globalId=HEX");

@@ -2,7 +2,6 @@
 
 #include <errno.h>
 #include <grp.h>
-#include <openssl/crypto.h>
 #include <poll.h>
 #include <pwd.h>
 #include <stdio.h>
@@ -12,6 +11,7 @@
 #include <unistd.h>
 
 #include "base/descriptors.h"
+#include "base/hex.h"
 #include "base/notice.h"
 #include "control/command_line.h"
 #include "control/peer.h"
@@ -183,11 +183,8 @@ static bool request_read(ControlExchange *x)
         x->wants_progress = json_get(root, TEXT("progress")) != NULL;
         x->q.wants_data = !json_is_true(json_get(root, TEXT("is_for_people")));
         Text hex = json_text(json_get(root, TEXT("input")));
-        unsigned char *input = arena_alloc(x->arena, hex.len / 2 + 1);
-        if (hex.len > 0 &&
-            !OPENSSL_hexstr2buf_ex(input, hex.len / 2 + 1, &x->q.input.len, arena_text(x->arena, hex).data, '\0'))
+        if (hex.len > 0 && !hex_decode(hex, x->arena, &x->q.input))
                 return request_fail(&x->q, ERROR_MALFORMED, "the input is not hexadecimal");
-        x->q.input.data = hex.len > 0 ? (const char *)input : NULL;
         return command_line_read(&x->q, words, count);
 }
 

@@ -4,14 +4,9 @@
 #include <iconv.h>
 
 #include "base/buffer.h"
+#include "base/hex.h"
 
 /* --- quoted-printable --- */
-
-static int hex_value(char c)
-{
-        char lower = char_lower(c);
-        return char_is_digit(c) ? c - '0' : lower >= 'a' && lower <= 'f' ? lower - 'a' + 10 : -1;
-}
 
 /* How many bytes the line break behind "=" has, with the blanks that a mail server may have put before it; 0: none. */
 static size_t soft_break_bytes(Text text, size_t at)
@@ -31,10 +26,9 @@ Text quoted_printable_read(Text text, bool is_header, Arena *arena)
                         buffer_put_char(&b, is_header && c == '_' ? ' ' : c);
                         continue;
                 }
-                int high = i + 2 < text.len ? hex_value(text.data[i + 1]) : -1;
-                int low = i + 2 < text.len ? hex_value(text.data[i + 2]) : -1;
-                if (high >= 0 && low >= 0) {
-                        buffer_put_char(&b, (char)(high << 4 | low));
+                const int byte = hex_byte_at(text, i + 1);
+                if (byte >= 0) {
+                        buffer_put_char(&b, (char)byte);
                         i += 2;
                 } else {
                         size_t bytes = soft_break_bytes(text, i + 1);

@@ -4,6 +4,7 @@
 #include <openssl/hmac.h>
 
 #include "base/base64.h"
+#include "base/hex.h"
 
 enum {
         TIMESTAMP_TOLERANCE_SECONDS = 300
@@ -33,11 +34,8 @@ static bool base64_signature_matches(Text mac, Text signature, Arena *arena)
 
 static bool hex_signature_matches(Text mac, Text signature, Arena *arena)
 {
-        unsigned char bytes[EVP_MAX_MD_SIZE];
-        size_t len = 0;
-        return signature.len == 2 * mac.len &&
-               OPENSSL_hexstr2buf_ex(bytes, sizeof(bytes), &len, arena_text(arena, signature).data, '\0') &&
-               secrets_are_equal(mac, (Text){ (const char *)bytes, len });
+        Text bytes;
+        return hex_decode(signature, arena, &bytes) && secrets_are_equal(mac, bytes);
 }
 
 static const char *hmac_check(const SourceWebhook *webhook, Text key, const WebRequest *r)

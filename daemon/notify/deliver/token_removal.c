@@ -1,6 +1,7 @@
 #include "deliver/token_removal.h"
 
 #include "base/base64.h"
+#include "base/hex.h"
 #include "deliver/link.h"
 
 enum {
@@ -23,30 +24,14 @@ typedef struct TokenCandidate {
         size_t unspaced_count; /* How many come before the first gap that is no line break. */
 } TokenCandidate;
 
-static int hex_digit_value(char c)
-{
-        if (char_is_digit(c))
-                return c - '0';
-        return char_lower(c) >= 'a' && char_lower(c) <= 'f' ? char_lower(c) - 'a' + 10 : -1;
-}
-
-/* Returns the byte that the two digits at `at` encode, or -1. */
-static int hex_byte_value(Text text, size_t at)
-{
-        if (at + 2 > text.len)
-                return -1;
-        const int high = hex_digit_value(text.data[at]), low = hex_digit_value(text.data[at + 1]);
-        return high < 0 || low < 0 ? -1 : high * 16 + low;
-}
-
 /* Returns the character at *at, and advances *at. "-", "%2D" and "%252D" are the same. Proofpoint writes "-2D", which
  * may also be three characters of a token, so the caller tries both readings. */
 static char character_decode(Text text, bool has_dash_escapes, size_t *at)
 {
         char c = text.data[(*at)++];
         bool is_escape = c == '%' || (c == '-' && has_dash_escapes);
-        while (is_escape && hex_byte_value(text, *at) >= 0) {
-                c = (char)hex_byte_value(text, *at);
+        while (is_escape && hex_byte_at(text, *at) >= 0) {
+                c = (char)hex_byte_at(text, *at);
                 *at += 2;
                 is_escape = c == '%';
         }

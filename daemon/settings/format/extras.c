@@ -1,5 +1,6 @@
 #include "extras.h"
 
+#include "base/hex.h"
 #include "cursor.h"
 
 static bool is_plain_text(Text bytes)
@@ -15,14 +16,6 @@ static bool is_json_document(Text bytes, JsonLimits limits, Arena *arena)
         if (!text_starts(trimmed, TEXT("{")) && !text_starts(trimmed, TEXT("[")) && !text_starts(trimmed, TEXT("\"")))
                 return false;
         return json_read(arena, trimmed, limits, &root) == JSON_FAULT_NONE;
-}
-
-static Text hexadecimal_text(Text bytes, Arena *arena)
-{
-        Buffer b = buffer_in(arena);
-        for (size_t i = 0; i < bytes.len; i++)
-                buffer_putf(&b, "%02x", (unsigned char)bytes.data[i]);
-        return buffer_text(&b);
 }
 
 Text record_part_integer(Text bytes, Arena *arena)
@@ -47,7 +40,7 @@ Text extra_json(Text bytes, JsonLimits limits, Arena *arena)
 
         Buffer b = buffer_in(arena);
         JsonWriter w = json_writer(&b);
-        json_put_text(&w, is_plain_text(bytes) ? bytes : hexadecimal_text(bytes, arena));
+        json_put_text(&w, is_plain_text(bytes) ? bytes : hex_text(bytes, arena));
         return buffer_text(&b);
 }
 

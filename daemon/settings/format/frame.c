@@ -2,6 +2,7 @@
 
 #include <zlib.h>
 
+#include "base/hex.h"
 #include "scalar.h"
 
 enum {

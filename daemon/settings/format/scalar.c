@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "base/base64.h"
+#include "base/hex.h"
 
 enum {
         DAY_SECONDS = 86400,
@@ -91,13 +92,7 @@ void scalar_put_timestamp(JsonWriter *w, int64_t ticks, int64_t ticks_per_second
 
 Text uuid_format(Text bytes, Arena *arena)
 {
-        static const char HEX[] = "0123456789abcdef";
-        Buffer b = buffer_in(arena);
-        for (size_t i = 0; i < bytes.len; i++) {
-                if (i == 4 || i == 6 || i == 8 || i == 10)
-                        buffer_put_char(&b, '-');
-                buffer_put_char(&b, HEX[(uint8_t)bytes.data[i] >> 4]);
-                buffer_put_char(&b, HEX[(uint8_t)bytes.data[i] & 15]);
-        }
-        return buffer_text(&b);
+        if (bytes.len != UUID_BYTES)
+                return TEXT("");
+        return uuid_write(bytes.data, arena_alloc(arena, UUID_TEXT_BYTES));
 }

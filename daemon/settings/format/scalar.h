@@ -11,7 +11,4 @@ void scalar_put_time_of_day(JsonWriter *w, int64_t ticks, int64_t ticks_per_seco
 /* Writes an ISO 8601 text with milliseconds, which ends in "Z" if is_utc. */
 void scalar_put_timestamp(JsonWriter *w, int64_t ticks, int64_t ticks_per_second, bool is_utc);
 
-enum {
-        UUID_BYTES = 16
-};
-Text uuid_format(Text bytes, Arena *arena);
+Text uuid_format(Text bytes, Arena *arena); /* Empty unless there are UUID_BYTES. */

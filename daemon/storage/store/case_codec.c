@@ -1,4 +1,5 @@
 /* case_codec.c - the stored form of events and steps. What is written reads back the same (promise S5). */
+#include "base/hex.h"
 #include "store/events.h"
 #include "store/internal.h"
 #include "store/retention.h"
@@ -205,29 +206,15 @@ static bool deadlines_read(Arena *arena, const JsonValue *array, DeadlineList *r
 
 /* ---- members ---------------------------------------------------------------------------------------------------- */
 
-static const char HEX[] = "0123456789abcdef";
-
 static void id_write(const CaseId *id, const char *key, JsonWriter *w)
 {
-        char hex[2 * sizeof(id->bytes)];
-        for (size_t i = 0; i < sizeof(id->bytes); i++) {
-                hex[2 * i] = HEX[id->bytes[i] >> 4];
-                hex[2 * i + 1] = HEX[id->bytes[i] & 15];
-        }
-        json_field_text(w, key, (Text){ hex, sizeof(hex) });
+        char hex[2 * sizeof(id->bytes) + 1];
+        json_field_text(w, key, hex_write(id->bytes, sizeof(id->bytes), hex));
 }
 
 static bool id_read(Text hex, CaseId *ret)
 {
-        if (hex.len != 2 * sizeof(ret->bytes))
-                return false;
-        for (size_t i = 0; i < hex.len; i++) {
-                const char *digit = hex.data[i] ? strchr(HEX, hex.data[i]) : NULL;
-                if (!digit)
-                        return false;
-                ret->bytes[i / 2] = (uint8_t)(ret->bytes[i / 2] << 4 | (digit - HEX));
-        }
-        return true;
+        return hex_read(hex, ret->bytes, sizeof(ret->bytes));
 }
 
 static bool is_wide(const Column *c)

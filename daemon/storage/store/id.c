@@ -7,6 +7,8 @@
 #include <openssl/sha.h>
 #include <pthread.h>
 
+#include "base/hex.h"
+
 static EVP_MD *sha256;
 
 static void sha256_find(void)
@@ -101,31 +103,13 @@ Text id_mark(Text key, Text source, Text id, Arena *arena)
 
 Text id_text(CaseId id, char buffer[static ID_TEXT_BYTES])
 {
-        static const char digits[] = "0123456789abcdef";
-        char *end = buffer;
-        for (size_t i = 0; i < sizeof(id.bytes); i++) {
-                if (i == 4 || i == 6 || i == 8 || i == 10)
-                        *end++ = '-';
-                *end++ = digits[id.bytes[i] >> 4];
-                *end++ = digits[id.bytes[i] & 0x0f];
-        }
-        *end = '\0';
-        return (Text){ buffer, ID_TEXT_BYTES - 1 };
+        return uuid_write(id.bytes, buffer);
 }
 
 bool id_parse(Text text, CaseId *ret)
 {
         CaseId id = { { 0 } };
-        size_t count = 0;
-        for (size_t i = 0; i < text.len && count < 2 * sizeof(id.bytes); i++) {
-                const int digit = OPENSSL_hexchar2int((unsigned char)text.data[i]);
-                if (digit < 0)
-                        continue;
-                id.bytes[count / 2] = (uint8_t)(id.bytes[count / 2] << 4 | digit);
-                count++;
-        }
-        char canonical[ID_TEXT_BYTES];
-        if (!id_is_set(id) || text.len != id_text(id, canonical).len || strncasecmp(text.data, canonical, text.len) != 0)
+        if (!uuid_read(text, id.bytes) || !id_is_set(id))
                 return false;
         *ret = id;
         return true;

@@ -1,6 +1,5 @@
 /* closedloopctl.c - asks the daemon over its control socket and prints the answer. */
 #include <errno.h>
-#include <openssl/crypto.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sysexits.h>
@@ -8,6 +7,7 @@
 #include <unistd.h>
 
 #include "base/clock.h"
+#include "base/hex.h"
 #include "commands/map_test.h"
 #include "commands/sheet.h"
 #include "control/command_line.h"
@@ -108,11 +108,7 @@ static int request_make(const Words *words, Arena *arena, Text *ret)
                                            : input_read(words->q, FILE_BYTES_MAX, arena, &input);
                 if (r != 0)
                         return r < 0 ? EX_NOINPUT : r;
-                char *hex = arena_alloc(arena, input.len * 2 + 1);
-                if (input.len > 0)
-                        must(OPENSSL_buf2hexstr_ex(hex, input.len * 2 + 1, NULL, (const unsigned char *)input.data,
-                                                   input.len, '\0'));
-                json_field_text(&w, "input", (Text){ hex, input.len * 2 });
+                json_field_text(&w, "input", hex_text(input, arena));
         }
         if (words->q->command->progress)
                 json_members(&w, J_BOOL("progress", true));

@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "base/base64.h"
+#include "base/hex.h"
 #include "files/file.h"
 
 enum {
@@ -28,14 +29,12 @@ bool init_secret_read(Request *q, Text path, Text *ret)
 
 Text init_secret_make(Arena *arena, const char *base64_prefix)
 {
-        unsigned char bytes[24];
-        Buffer b = buffer_in(arena);
+        char bytes[24];
         must(getentropy(bytes, sizeof(bytes)) == 0);
-        if (base64_prefix) {
-                buffer_put(&b, text_from(base64_prefix));
-                base64_put(&b, (Text){ (const char *)bytes, sizeof(bytes) });
-        }
-        for (size_t i = 0; i < sizeof(bytes) && !base64_prefix; i++)
-                buffer_putf(&b, "%02x", bytes[i]);
+        if (!base64_prefix)
+                return hex_text((Text){ bytes, sizeof(bytes) }, arena);
+        Buffer b = buffer_in(arena);
+        buffer_put(&b, text_from(base64_prefix));
+        base64_put(&b, (Text){ bytes, sizeof(bytes) });
         return buffer_text(&b);
 }
