@@ -1,7 +1,8 @@
 #include "request.h"
 
 #include <microhttpd.h>
-#include <openssl/crypto.h>
+
+#include "text/url.h"
 
 enum {
         REFUSED_BYTES_MAX = 1 << 20, /* heard out, so that its sender hears that it is too large */
@@ -191,28 +192,12 @@ unsigned request_check(const WebExchange *r, const char *method, const char **re
 
 /* ---- what routes ask of it -------------------------------------------------------------------------------------- */
 
-/* -1: it is not "%" and two digits. */
-static int escape_read(Text text)
-{
-        if (text.len < 3 || text.data[0] != '%')
-                return -1;
-        int high = OPENSSL_hexchar2int((unsigned char)text.data[1]),
-            low = OPENSSL_hexchar2int((unsigned char)text.data[2]);
-        return high < 0 || low < 0 ? -1 : high << 4 | low;
-}
-
-/* A "%" without digits stands for itself, as in browsers. */
 Text web_decode(Arena *arena, Text coded)
 {
-        char *data = arena_alloc(arena, coded.len + 1);
-        size_t len = 0;
-        for (size_t at = 0; at < coded.len; at++) {
-                int escaped = escape_read(text_from_offset(coded, at));
-                char plain = coded.data[at] == '+' ? ' ' : coded.data[at];
-                data[len++] = escaped < 0 ? plain : (char)escaped;
-                at += escaped < 0 ? 0 : 2;
-        }
-        return (Text){ data, len };
+        char *spaced = arena_alloc(arena, coded.len + 1);
+        for (size_t i = 0; i < coded.len; i++)
+                spaced[i] = coded.data[i] == '+' ? ' ' : coded.data[i];
+        return url_unescape(arena, (Text){ spaced, coded.len });
 }
 
 bool web_pair(Arena *arena, Text *rest, Text *ret_name, Text *ret_value)

@@ -11,6 +11,7 @@
 #include "deliver/refusal.h"
 #include "deliver/reply_rule.h"
 #include "text/sink.h"
+#include "text/url.h"
 
 /* Without half of a character at the end. */
 static void words_keep(char to[static FATE_DETAIL_BYTES], Text words)
@@ -69,10 +70,8 @@ static Text query_hide(Text query, Text text, Arena *arena)
                 if (strpbrk(arena_join(arena, name).data, "0123456789"))
                         text = pieces_hide(name, "=", KEY_BYTES_MIN, text, arena);
                 const Text value = arena_text(arena, parameter.len > 1 ? parameter : name);
-                char *decoded = curl_easy_unescape(NULL, value.data ?: "", 0, NULL);
                 text = pieces_hide(value, "=", KEY_BYTES_MIN, text, arena);
-                text = pieces_hide(text_from(decoded), "=", KEY_BYTES_MIN, text, arena);
-                curl_free(decoded);
+                text = pieces_hide(url_unescape(arena, value), "=", KEY_BYTES_MIN, text, arena);
         }
         return text;
 }

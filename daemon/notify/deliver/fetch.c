@@ -7,6 +7,7 @@
 #include "deliver/answer.h"
 #include "multi.h"
 #include "text/sink.h"
+#include "text/url.h"
 #include "transfer.h"
 
 static Text error_text(const HttpRequest *request, const Reply *reply, Arena *arena)
@@ -112,10 +113,7 @@ static Text parameter_name(Text pair, Arena *arena)
 {
         Text name = pair;
         (void)text_split(&pair, '=', &name);
-        char *decoded = curl_easy_unescape(NULL, name.len > 0 ? name.data : "", (int)name.len, NULL);
-        name = arena_text(arena, text_from(decoded));
-        curl_free(decoded);
-        return name;
+        return url_unescape(arena, name);
 }
 
 static bool query_has(Text query, Text name, Arena *arena)

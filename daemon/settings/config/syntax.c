@@ -3,6 +3,7 @@
 #include <arpa/inet.h>
 
 #include "text/sink.h"
+#include "text/url.h"
 
 bool name_is_id(Text name)
 {
@@ -18,18 +19,6 @@ bool name_is_printable(Text name)
 }
 
 /* ---- e-mail ----------------------------------------------------------------------------------------------------- */
-
-/* Parts between dots, none of them empty, of these characters. */
-static bool dotted_is_good(Text text, const char *others, size_t part_max)
-{
-        Text rest = text, part;
-        if (text_is_empty(text))
-                return false;
-        while (text_split(&rest, '.', &part))
-                if (part.len == 0 || part.len > part_max || !text_is_word(part, others))
-                        return false;
-        return true;
-}
 
 bool mailbox_parse(Text text, Text *ret_name, Text *ret_address)
 {
@@ -85,11 +74,11 @@ static Text authority_of(Text url, size_t scheme_len)
         return (Text){ url.data + scheme_len, end - scheme_len };
 }
 
-static bool port_is_good(Text port, int64_t least)
+static bool port_is_good(Text port)
 {
         int64_t number;
         return port.len > 0 && port.len <= 5 && char_is_digit(port.data[0]) && text_integer(port, &number) &&
-               number >= least && number <= 65535;
+               number <= 65535;
 }
 
 static bool address_fits(Text host, int family)
@@ -121,32 +110,6 @@ bool host_split(Text authority, Text *ret_host, Text *ret_port, bool *ret_is_ipv
         return true;
 }
 
-static bool host_is_good(Text host, bool is_ipv6)
-{
-        if (is_ipv6)
-                return address_fits(host, AF_INET6);
-        if (text_is_empty(host) || host.len > 253)
-                return false;
-        /* A name may end with the root's dot. */
-        Text name = host.data[host.len - 1] == '.' ? (Text){ host.data, host.len - 1 } : host;
-        return dotted_is_good(name, "-_", 63);
-}
-
-static const char *authority_fault(Text authority)
-{
-        Text host, port;
-        bool is_ipv6;
-        if (text_is_empty(authority))
-                return "has no host";
-        if (memchr(authority.data, '@', authority.len))
-                return "must not contain a username or password";
-        if (!host_split(authority, &host, &port, &is_ipv6) || !host_is_good(host, is_ipv6))
-                return "has an invalid host name or address";
-        if (port.data && !port_is_good(port, 1))
-                return "has an invalid port; use 1 to 65535";
-        return NULL;
-}
-
 const char *url_fault(Text url, const char *schemes, bool has_path, Arena *arena)
 {
         Buffer b = buffer_in(arena);
@@ -158,7 +121,7 @@ const char *url_fault(Text url, const char *schemes, bool has_path, Arena *arena
         if (scheme_len == 0)
                 return buffer_text(&b).data;
         Text authority = authority_of(url, scheme_len);
-        const char *fault = authority_fault(authority);
+        const char *fault = url_authority_fault(authority);
         if (fault)
                 return fault;
         Text path = text_from_offset(url, scheme_len + authority.len);
@@ -190,7 +153,7 @@ bool listen_is_good(Text text)
 {
         Text host, port;
         bool is_ipv6;
-        return host_split(text, &host, &port, &is_ipv6) && port_is_good(port, 0) && host.len > 0 &&
+        return host_split(text, &host, &port, &is_ipv6) && port_is_good(port) && host.len > 0 &&
                address_fits(host, is_ipv6 ? AF_INET6 : AF_INET);
 }
 
@@ -215,7 +178,7 @@ bool brokers_are_good(Text brokers)
         if (text_is_empty(brokers))
                 return false;
         while (text_split(&rest, ',', &broker))
-                if (authority_fault(text_trim(broker)))
+                if (url_authority_fault(text_trim(broker)))
                         return false;
         return brokers.data[brokers.len - 1] != ',';
 }

@@ -2,31 +2,17 @@
 #include "config/loader.h"
 #include "config/outbound.h"
 #include "text/sink.h"
-
-static int hex_value(char c)
-{
-        char lower = char_lower(c);
-        return char_is_digit(c) ? c - '0' : lower >= 'a' && lower <= 'f' ? lower - 'a' + 10 : -1;
-}
+#include "text/url.h"
 
 /* A folder's name as it stands in a URL: a space is %20. Servers know others than ASCII in an encoding of their own, which
  * is ASCII again. Absent: nothing of that kind. */
 static Text folder_parse(Arena *arena, Text path)
 {
-        Buffer b = buffer_in(arena);
-        for (size_t i = 0; i < path.len; i++) {
-                int c = path.data[i];
-                if (c == '%') {
-                        int high = i + 2 < path.len ? hex_value(path.data[i + 1]) : -1;
-                        int low = i + 2 < path.len ? hex_value(path.data[i + 2]) : -1;
-                        c = high < 0 || low < 0 ? -1 : high * 16 + low;
-                        i += 2;
-                }
-                if (c < ' ' || c > '~')
+        const Text folder = url_unescape(arena, path);
+        for (size_t i = 0; i < folder.len; i++)
+                if (folder.data[i] < ' ' || folder.data[i] > '~')
                         return TEXT_NONE;
-                buffer_put_char(&b, (char)c);
-        }
-        return b.len > 0 ? buffer_text(&b) : TEXT("INBOX");
+        return folder.len > 0 ? folder : TEXT("INBOX");
 }
 
 static void server_read(Loader *l, const Setting *imap, InboxAccess *inbox)
@@ -41,7 +27,7 @@ static void server_read(Loader *l, const Setting *imap, InboxAccess *inbox)
         inbox->folder = folder_parse(l->arena, text_starts(path, TEXT("/")) ? text_from_offset(path, 1) : path);
         if (!inbox->folder.data)
                 setting_error(l, imap,
-                              "the folder in inbox.imap has a non-ASCII character or an invalid %% escape; write "
+                              "the folder in inbox.imap has a non-ASCII character; write "
                               "%%20 for a space, and encode other characters as the server does, as in Entw&APw-rfe");
         if (text_starts(imap->text, TEXT("imap://")) && text_ends(inbox->imap, TEXT(":993")))
                 setting_warning(l, imap, "port 993 requires imaps://");
