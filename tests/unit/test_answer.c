@@ -50,6 +50,9 @@ static void retry_after_is_read_in_all_its_forms(void **state UNUSED)
                 { "Fri, 20 Nov 2026 07:44:58 GMT", 59877 },
                 { "Friday, 20-Nov-26 07:44:58 GMT", 59877 },
                 { "Fri Nov 20 07:44:58 2026", 59877 },
+                { "Fri, 20 Nov 2026 08:44:58 +0100", 59877 },
+                { "Fri, 20 Nov 2026 07:44:58 GMT and more", 59877 },
+                { "Fri, 20 Nov 2026", 0 },
                 { "Fri, 20 Nov 2026 07:00:00 GMT", 0 },
                 { "Thu, 01 Jan 1970 00:00:00 GMT", 0 },
                 { "Fri, 20 Nov 2099 07:00:00 GMT", 3600000 },
@@ -70,9 +73,7 @@ static void what_is_no_retry_after_is_left_alone(void **state UNUSED)
                 "1.5",
                 "soon",
                 "12 seconds",
-                "Fri, 20 Nov 2026",
                 "Fri, 99 Nov 2026 07:44:58 GMT",
-                "Fri, 20 Nov 2026 07:44:58 GMT and more",
                 "Fri, 20 Nov 2026 07:44:58 GMTxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx",
         };
         for (size_t i = 0; i < COUNT_OF(bad); i++) {

@@ -109,24 +109,15 @@ static Text outside(const Channel *channel, Arena *arena, Text text)
 
 bool http_date_parse(Text text, WallTime *ret)
 {
-        static const char *const FORMS[] = {
-                "%a, %d %b %Y %H:%M:%S GMT", /* as it should be */
-                "%A, %d-%b-%y %H:%M:%S GMT", /* RFC 850 */
-                "%a %b %e %H:%M:%S %Y",      /* asctime() */
-        };
         char date[64];
         if (text.len >= sizeof(date))
                 return false;
         (void)snprintf(date, sizeof(date), TEXT_F, TEXT_ARG(text));
-        for (size_t i = 0; i < COUNT_OF(FORMS); i++) {
-                struct tm tm = { 0 };
-                const char *end = strptime(date, FORMS[i], &tm);
-                if (!end || *end != '\0')
-                        continue;
-                *ret = (WallTime){ (int64_t)timegm(&tm) * 1000000 };
-                return true;
-        }
-        return false;
+        const time_t seconds = curl_getdate(date, NULL);
+        if (seconds == -1 || seconds > INT64_MAX / 1000000 || seconds < INT64_MIN / 1000000)
+                return false;
+        *ret = (WallTime){ (int64_t)seconds * 1000000 };
+        return true;
 }
 
 bool retry_after_parse(Text text, WallTime now, Span *ret)
