@@ -60,8 +60,7 @@ static void texts_that_differ_in_case_fold_to_the_same(void **state UNUSED)
         }
 }
 
-/* The rows of simple characters: what each folds to, and that nothing can ever join with one of them: no mark, and no
- * second half of a composed character. Every character alone, in all of Unicode. */
+/* Every character alone, in all of Unicode. */
 static void every_character_folds_as_the_library_folds_it(void **state UNUSED)
 {
         char before[8], after[8], both[24];
