@@ -1,5 +1,7 @@
 #include "base/instant.h"
 
+#include <time.h>
+
 static const int64_t DAY_US = 86400 * INT64_C(1000000);
 
 static int64_t floor_div(int64_t a, int64_t b)
@@ -7,31 +9,23 @@ static int64_t floor_div(int64_t a, int64_t b)
         return a / b - (a % b < 0);
 }
 
-/* Days from civil and back: Howard Hinnant, "chrono-Compatible Low-Level Date Algorithms". */
+/* Both directions convert noon, because the C library counts leap seconds if the machine's zone has them. */
 int64_t civil_days(int32_t year, int month, int day)
 {
-        int64_t y = (int64_t)year - (month <= 2);
-        int64_t era = floor_div(y, 400);
-        int64_t year_of_era = y - era * 400;
-        int64_t day_of_year = (153 * (month + (month > 2 ? -3 : 9)) + 2) / 5 + day - 1;
-        int64_t day_of_era = year_of_era * 365 + year_of_era / 4 - year_of_era / 100 + day_of_year;
-        return era * 146097 + day_of_era - 719468;
+        struct tm noon = { .tm_year = year - 1900, .tm_mon = month - 1, .tm_mday = day, .tm_hour = 12 };
+        return floor_div(timegm(&noon), 86400);
 }
 
 Civil civil_from_days(int64_t days)
 {
-        int64_t z = days + 719468;
-        int64_t era = floor_div(z, 146097);
-        int64_t doe = z - era * 146097;
-        int64_t yoe = (doe - doe / 1460 + doe / 36524 - doe / 146096) / 365;
-        int64_t doy = doe - (365 * yoe + yoe / 4 - yoe / 100);
-        int64_t mp = (5 * doy + 2) / 153;
-        int month = (int)(mp < 10 ? mp + 3 : mp - 9);
+        const time_t noon = days * 86400 + 43200;
+        struct tm date;
+        must(gmtime_r(&noon, &date) != NULL);
         return (Civil){
-                .year = (int32_t)(yoe + era * 400 + (month <= 2)),
-                .month = (int8_t)month,
-                .day = (int8_t)(doy - (153 * mp + 2) / 5 + 1),
-                .weekday = (int8_t)((days % 7 + 10) % 7), /* 1970-01-01 was a Thursday */
+                .year = date.tm_year + 1900,
+                .month = (int8_t)(date.tm_mon + 1),
+                .day = (int8_t)date.tm_mday,
+                .weekday = (int8_t)((date.tm_wday + 6) % 7),
         };
 }
 
