@@ -70,7 +70,7 @@ def measure_assess(b: Bench, rows: int, is_workbook: bool = False) -> Figures:
             print(f"r{i};{day};K{i % 99_991};Filiale {i % 37};{answer};1.200,50", file=file)
     path = workbook_write(Path(file.name)) if is_workbook else file.name
     for _ in range(b.rounds):
-        program = Measured([CTL, "--json", "assess", path], b.log)
+        program = Measured([CTL, "--json", "assess", path, "--encoding", "windows-1252"], b.log)
         found, usage = program.end()
         assert (found["responses"], found["flagged"]) == (rows, rows // 5), found
         add_cost(ours, "assessment", rows, usage, program.seconds)

@@ -6,9 +6,9 @@
 #include <unistd.h>
 
 #include "base/clock.h"
+#include "base/encoding.h"
 #include "control/peer.h"
 #include "engine/erasure_journal.h"
-#include "files/encoding.h"
 #include "files/file.h"
 #include "outbox/sync.h"
 #include "store/file.h"
@@ -71,6 +71,12 @@ int recovery_add_to_erasure_journal(const Config *config, const char *file, Aren
         int r = file_read(arena, file, LIST_BYTES_MAX, &ids);
         if (r < 0)
                 return failure_describe(r, "read", file, arena, ret_message);
+        const DecodedText decoded = text_decode(arena, ids, NULL);
+        if (decoded.invalid_line > 0) {
+                *ret_message = arena_textf(arena, "%s:%u: %s. Nothing was changed", file, decoded.invalid_line,
+                                           file_encoding_fault(ids, (FileEncoding){ 0 }, arena));
+                return -EINVAL;
+        }
         r = directory_make(directory, arena, ret_message);
         if (r < 0)
                 return r;
@@ -78,7 +84,7 @@ int recovery_add_to_erasure_journal(const Config *config, const char *file, Aren
         if (stat(directory, &info) < 0 || (geteuid() == 0 && (setegid(info.st_gid) < 0 || seteuid(info.st_uid) < 0)))
                 return failure_describe(-errno, "switch to the owner of", directory, arena, ret_message);
         unsigned line = 0;
-        r = erasure_journal_add(config->sqlite_path, text_decode(arena, ids), clock_wall(), &line);
+        r = erasure_journal_add(config->sqlite_path, decoded.text, clock_wall(), &line);
         if (line > 0) {
                 *ret_message = arena_textf(arena,
                                            "%s:%u: expected the time of the original erasure and a customer ID, "

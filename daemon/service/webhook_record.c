@@ -2,8 +2,8 @@
 
 #include <stdlib.h>
 
+#include "base/encoding.h"
 #include "base/json.h"
-#include "files/encoding.h"
 #include "mail/form_data.h"
 
 static bool is_json_container(Text text, Arena *arena)
@@ -20,6 +20,7 @@ typedef struct FormField {
 
 typedef struct WebhookForm {
         Arena *arena;
+        const char *encoding; /* as the request declares it; may be NULL */
         FormField *fields;
         size_t count, capacity;
 } WebhookForm;
@@ -35,8 +36,9 @@ static void field_add(void *userdata, Text name, Text value)
         WebhookForm *form = userdata;
         Arena *arena = form->arena;
         form->fields = arena_grow(arena, form->fields, form->count, &form->capacity, sizeof(FormField));
-        form->fields[form->count] = (FormField){ arena_text(arena, text_decode(arena, name)),
-                                                 arena_text(arena, text_decode(arena, value)), form->count };
+        form->fields[form->count] =
+                (FormField){ arena_text(arena, text_decode(arena, name, form->encoding).text),
+                             arena_text(arena, text_decode(arena, value, form->encoding).text), form->count };
         form->count++;
 }
 
@@ -73,17 +75,23 @@ static Text form_to_json(FormField *fields, size_t count, Arena *arena)
         return buffer_text(&b);
 }
 
+/* The record in Kafka has no Content-Type, so it must be UTF-8. */
+static Text body_decode(Text body, const char *declared, Arena *arena)
+{
+        return encoding_choose(body, declared) ? text_decode(arena, body, declared).text : body;
+}
+
 /* A body that looks like JSON is kept even if it is labelled as a form, as curl and some platforms do. A malformed
  * body is kept too, and becomes a dead letter. */
 Text webhook_record_value(const WebRequest *r)
 {
-        WebhookForm form = { .arena = r->arena };
+        WebhookForm form = { r->arena, encoding_of_content_type(web_header(r, "Content-Type"), r->arena) };
         const Text start = text_trim(text_without_bom(r->body));
         const bool is_json = text_starts(start, TEXT("{")) || text_starts(start, TEXT("["));
         if (web_has_type(r, "application/x-www-form-urlencoded") && !is_json)
                 urlencoded_form_read(&form, r->body);
         else if (!web_has_type(r, "multipart/form-data") ||
                  !form_data_read(web_header(r, "Content-Type"), r->body, r->arena, field_add, &form))
-                return r->body;
+                return body_decode(r->body, form.encoding, r->arena);
         return form_to_json(form.fields, form.count, r->arena);
 }

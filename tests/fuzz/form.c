@@ -1,6 +1,6 @@
 /* A survey webhook sent as multipart/form-data. The first line is its Content-Type, the rest its body. */
+#include "base/encoding.h"
 #include "base/json.h"
-#include "files/encoding.h"
 #include "harness.h"
 #include "mail/form_data.h"
 
@@ -11,8 +11,8 @@ static void field_check(void *arena, Text name, Text value)
         JsonWriter w = json_writer(&b);
         const JsonValue *root;
         json_open(&w, '{');
-        json_key_text(&w, text_decode(arena, name));
-        json_put_text(&w, text_decode(arena, value));
+        json_key_text(&w, text_decode(arena, name, NULL).text);
+        json_put_text(&w, text_decode(arena, value, NULL).text);
         json_close(&w, '}');
         must(json_read_in(arena, buffer_text(&b), &root) == JSON_FAULT_NONE);
 }

@@ -132,12 +132,12 @@ static void what_is_not_json_is_refused(void **state)
         assert_int_equal(fault_of(*state, (Text){ "{}\0", 3 }, LIMITS), JSON_FAULT_NOT_JSON);
 }
 
-static void what_is_not_utf8_is_told_apart(void **state)
+static void a_broken_character_is_replaced(void **state)
 {
-        static const char *const cases[] = { "\"\xff\"", "\"\xc0\x80\"", "\"\xed\xa0\x80\"", "\"\xf4\x90\x80\x80\"",
-                                             "\"\xc3\"", "{\"\x80\":1}", "\xff\xfe{}",       "\"\xe2\x82\"" };
+        static const char *const cases[] = { "\"a\xff\"", "\"a\xc3\"", "\"a\xe2\x82\"", "\"a\\ud83d\"" };
         for (size_t i = 0; i < COUNT_OF(cases); i++)
-                assert_fault(*state, cases[i], JSON_FAULT_NOT_UTF8);
+                assert_true(text_is(json_text(read_text(*state, text_from(cases[i]))), "a\ufffd"));
+        assert_fault(*state, "\xff\xfe{}", JSON_FAULT_NOT_JSON);
         /* UTF-16 */
         assert_int_equal(fault_of(*state, (Text){ "{\0}\0", 4 }, LIMITS), JSON_FAULT_NOT_JSON);
 }
@@ -656,7 +656,7 @@ int main(void)
         const struct CMUnitTest tests[] = {
                 fixture_test(nothing_is_empty),
                 fixture_test(what_is_not_json_is_refused),
-                fixture_test(what_is_not_utf8_is_told_apart),
+                fixture_test(a_broken_character_is_replaced),
                 fixture_test(a_key_twice_in_one_object_is_refused),
                 fixture_test(repeats_are_found_in_objects_of_any_size),
                 fixture_test(repeats_are_found_wherever_they_stand),

@@ -100,7 +100,7 @@ TEST(long_numbers, in_texts_comments_and_names_are_none)
 TEST(files, that_are_no_text_are_refused_at_the_line)
 {
         refuse(TEXT("a = 1;\n\n\0b = 2;"), 3);
-        assert_true(text_is(setting_text(read("b = \"\xff\";\n"), "b"), "\u00ff")); /* Windows-1252 */
+        refuse(TEXT("a = 1;\nb = \"\xff\";\n"), 2);
         refuse(TEXT("@include \"other.conf\"\n"), 1);
         refuse(TEXT("a = 1;\na = 2;\n"), 2);
         refuse(TEXT("a = ;"), 1);

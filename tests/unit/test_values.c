@@ -7,7 +7,6 @@
 #include <cmocka.h>
 
 #include "calendar/zones.h"
-#include "files/encoding.h"
 #include "roster/people.h"
 #include "rules/timestamp.h"
 #include "values/datetime.h"
@@ -224,14 +223,6 @@ static void territories_match_exactly_first_and_loosely_if_unique(void **state U
         check(territory, cases);
 }
 
-static void each_line_is_utf8_or_windows_1252(void **state UNUSED)
-{
-        static const char *const cases[][2] = { { "\xef\xbb\xbfJosé\nM\xfcller \x80", "José\nMüller €" },
-                                                { "\n\xe9\x01", "\n\xe9\x01" },
-                                                { "\x81", "\ufffd" } };
-        check(text_decode, cases);
-}
-
 static Text json_string(Arena *arena, Text text)
 {
         const JsonValue *root;
@@ -258,7 +249,6 @@ int main(void)
                 cmocka_unit_test(times_may_be_relative),
                 cmocka_unit_test(zones_may_have_windows_names),
                 cmocka_unit_test(territories_match_exactly_first_and_loosely_if_unique),
-                cmocka_unit_test(each_line_is_utf8_or_windows_1252),
                 cmocka_unit_test(half_an_emoji_becomes_a_replacement_character),
         };
         return cmocka_run_group_tests_name("values", tests, NULL, NULL);

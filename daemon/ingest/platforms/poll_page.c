@@ -2,6 +2,7 @@
 
 #include <errno.h>
 
+#include "base/encoding.h"
 #include "config/syntax.h"
 #include "deliver/answer.h"
 #include "deliver/oauth.h"
@@ -205,29 +206,16 @@ static Text missing_items_message(const SourcePoll *poll, const JsonValue *root,
                            TEXT_ARG(platform_text_sanitise(poll, near, arena)));
 }
 
-/* Replaces invalid UTF-8 with U+FFFD, so that one broken character in a comment does not block all other responses. */
-static Text utf8_repair(Text text, Arena *arena)
-{
-        if (text_is_utf8(text))
-                return text;
-        Buffer b = buffer_in(arena);
-        (void)buffer_room(&b, text.len * strlen("\uFFFD"));
-        while (text.len > 0)
-                buffer_put_character(&b, text_next(&text).code);
-        return buffer_text(&b);
-}
-
 static PollPage page_with_memory_error(void)
 {
         return (PollPage){ .error = TEXT("a page is too large for the service's memory limit; request fewer items in "
                                          "poll.url, or raise the limit") };
 }
 
-PollPage poll_page_read(const PollRequest *request, Text body, Text link, Arena *arena)
+PollPage poll_page_read(const PollRequest *request, Text json, Text link, Arena *arena)
 {
         const SourcePoll *poll = request->poll;
         const JsonValue *root;
-        const Text json = utf8_repair(text_without_bom(body), arena);
         const size_t reserved = MIN_OF(arena_bytes(arena) + json.len * COPY_MEMORY_PER_BYTE, request->memory_bytes);
         const JsonFault fault = json_read_bounded(arena, json, request->memory_bytes - reserved, &root);
         if (fault == JSON_FAULT_TOO_LONG)
@@ -235,7 +223,7 @@ PollPage poll_page_read(const PollRequest *request, Text body, Text link, Arena 
         if (fault != JSON_FAULT_NONE)
                 return (PollPage){ .is_transient = true,
                                    .error = arena_textf(arena, "the page is %s%s", json_fault_text(fault),
-                                                        text_starts(text_trim(body), TEXT("<")) ? " but HTML or XML"
+                                                        text_starts(text_trim(json), TEXT("<")) ? " but HTML or XML"
                                                                                                 : "") };
         const JsonValue *items = value_at(poll->items, root);
         const bool is_list = json_type(items) == JSON_ARRAY || json_type(items) == JSON_NULL;
@@ -301,8 +289,10 @@ PollPage poll_page_fetch(const PollRequest *request, Arena *arena)
                                    .is_transient = response.status >= 500 || response.status == 408 ||
                                                    response.status == 429 || response.retry_after.us > 0,
                                    .retry_after = response.retry_after };
-        PollPage page = response.status == 204 ? (PollPage){ 0 }
-                                               : poll_page_read(request, response.body, response.next_link, arena);
+        PollPage page = response.status == 204
+                                ? (PollPage){ 0 }
+                                : poll_page_read(request, text_decode(arena, response.body, response.encoding).text,
+                                                 response.next_link, arena);
         page.date = response.date;
         return page;
 }

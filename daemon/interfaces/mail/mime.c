@@ -2,6 +2,7 @@
 
 #include "base/base64.h"
 #include "base/buffer.h"
+#include "base/encoding.h"
 #include "decode.h"
 #include "html.h"
 #include "mail/form_data.h"
@@ -142,6 +143,13 @@ void body_read(const MailHeaders *headers, Text body, Arena *arena, MailBody *re
         ret->text = part_read(&reader, headers, body, 0);
 }
 
+static Text form_value_read(const MailHeaders *headers, Text part, Arena *arena)
+{
+        const Text bytes = transfer_read(headers, part, arena);
+        const char *declared = encoding_of_content_type(header_find(headers, "Content-Type"), arena);
+        return declared ? text_decode(arena, bytes, declared).text : bytes;
+}
+
 bool form_data_read(Text content_type, Text body, Arena *arena, FormDataVisitor visit, void *userdata)
 {
         const Text boundary = arena_join(arena, TEXT("--"), header_parameter(content_type, "boundary", arena));
@@ -157,7 +165,7 @@ bool form_data_read(Text content_type, Text body, Arena *arena, FormDataVisitor 
                 is_whole &= name.data != NULL;
                 if (is_whole && !header_parameter(disposition, "filename", arena).data &&
                     !header_parameter(disposition, "filename*", arena).data)
-                        visit(userdata, name, part.data ? transfer_read(&headers, part, arena) : TEXT(""));
+                        visit(userdata, name, part.data ? form_value_read(&headers, part, arena) : TEXT(""));
         }
         return is_whole;
 }

@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <yyjson.h>
 
+#include "base/encoding.h"
+
 enum {
         DEPTH_MAX = 1024
 };
@@ -25,7 +27,6 @@ static const char *const json_fault_texts[JSON_FAULT_MAX] = {
         [JSON_FAULT_EMPTY] = "empty",
         [JSON_FAULT_TOO_LONG] = "too long",
         [JSON_FAULT_TOO_DEEP] = "nested too deep",
-        [JSON_FAULT_NOT_UTF8] = "not UTF-8",
         [JSON_FAULT_NOT_JSON] = "not JSON",
         [JSON_FAULT_DUPLICATE_KEY] = "an object has a duplicate key",
 };
@@ -161,22 +162,28 @@ static char *surrogates_replace(Arena *arena, Text text)
         return copy;
 }
 
+/* A broken character becomes U+FFFD, because it must not cost the whole response. */
+static bool may_have_broken_character(Text text)
+{
+        return text.len > 0 && (memmem(text.data, text.len, "\\u", 2) || !text_is_utf8(text));
+}
+
 static JsonFault document_read(Arena *arena, Text text, size_t memory_bytes, yyjson_doc **ret, yyjson_read_err *reterr)
 {
         JsonMemory memory = { arena, memory_bytes };
         yyjson_alc in_arena = { arena_malloc, arena_realloc, arena_forget, &memory };
         /* The bytes are only written with the in-situ flag. */
         *ret = yyjson_read_opts((char *)(uintptr_t)text.data, text.len, YYJSON_READ_BIGNUM_AS_RAW, &in_arena, reterr);
-        if (!*ret && text.len > 0 && memmem(text.data, text.len, "\\u", 2))
-                *ret = yyjson_read_opts(surrogates_replace(arena, text), text.len, YYJSON_READ_BIGNUM_AS_RAW, &in_arena,
+        if (!*ret && !memory.is_exhausted && may_have_broken_character(text)) {
+                const Text valid = text_convert(arena, text, "UTF-8").text;
+                *ret = yyjson_read_opts(surrogates_replace(arena, valid), valid.len, YYJSON_READ_BIGNUM_AS_RAW, &in_arena,
                                         reterr);
+        }
         if (*ret)
                 return JSON_FAULT_NONE;
         if (memory.is_exhausted)
                 return JSON_FAULT_TOO_LONG;
-        return text_trim(text).len == 0 ? JSON_FAULT_EMPTY
-               : text_is_utf8(text)     ? JSON_FAULT_NOT_JSON
-                                        : JSON_FAULT_NOT_UTF8;
+        return text_trim(text).len == 0 ? JSON_FAULT_EMPTY : JSON_FAULT_NOT_JSON;
 }
 
 JsonFault json_read(Arena *arena, Text text, JsonLimits limits, const JsonValue **ret_root)

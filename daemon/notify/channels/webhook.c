@@ -1,6 +1,7 @@
 /* webhook.c - a delivery as one JSON document for any system, whose shape is published (docs/integrations/api.md) and only grows;
  * or as the channel's own body says. A shared channel gets no word of the customer. */
 #include "case/delivery_key.h"
+#include "config/file_encoding.h"
 #include "config/loader.h"
 #include "deliver/about.h"
 #include "deliver/cloud_event.h"
@@ -413,8 +414,8 @@ static void template_read(Loader *l, const Setting *file, Body *body)
         if (r < 0)
                 setting_error(l, file, "body %s could not be read: %s", quoted(l, file->text),
                               file_error_text(l->scratch, r, BODY_BYTES_MAX));
-        else if (file_is_text(file->text, &content, l->report) && body_compile(l->arena, content, body, &fault) < 0 &&
-                 !l->is_incomplete[SECTION_SOURCE])
+        else if (loader_decode(l, l->arena, NULL, file->text, &content) &&
+                 body_compile(l->arena, content, body, &fault) < 0 && !l->is_incomplete[SECTION_SOURCE])
                 report_at(l->report, file->text, content, fault.offset, fault.message);
         body->merges_by_case = r >= 0 && merges_by_case(content, l->scratch);
 }

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/encoding.h"
 #include "base/memory.h"
 #include "base/memory_bound.h"
 #include "deliver/proxy.h"
@@ -67,6 +68,9 @@ const char *download(Text url, const Proxy *proxy, size_t bytes_max, const atomi
         CURLcode code = multi_run_alone(easy, is_ended);
         Text at_proxy = proxy_error(easy, (int)code, proxy, url, arena);
         (void)curl_easy_getinfo(easy, CURLINFO_RESPONSE_CODE, &status);
+        const char *content_type = NULL;
+        (void)curl_easy_getinfo(easy, CURLINFO_CONTENT_TYPE, &content_type);
+        const char *declared = encoding_of_content_type(text_from(content_type), arena);
         curl_easy_cleanup(easy);
         if (at_proxy.data)
                 return at_proxy.data;
@@ -80,6 +84,8 @@ const char *download(Text url, const Proxy *proxy, size_t bytes_max, const atomi
                                : curl_easy_strerror(code);
         if (status != 200)
                 return arena_textf(arena, "HTTP %ld", status).data;
-        *ret = arena_text(arena, (Text){ d.body ? d.body : "", d.len });
+        const Text body = { d.body ? d.body : "", d.len };
+        const char *encoding = encoding_choose(body, declared);
+        *ret = encoding ? text_convert(arena, body, encoding).text : arena_text(arena, body);
         return NULL;
 }

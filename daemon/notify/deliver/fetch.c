@@ -3,6 +3,7 @@
 #include <errno.h>
 
 #include "base/clock.h"
+#include "base/encoding.h"
 #include "config/syntax.h"
 #include "deliver/answer.h"
 #include "multi.h"
@@ -27,6 +28,13 @@ static WallTime date_header_read(const HttpTransfer *t)
         WallTime date;
         const bool is_given = curl_easy_header(t->easy.handle, "date", 0, CURLH_HEADER, -1, &header) == CURLHE_OK;
         return is_given && http_date_parse(text_from(header->value), &date) ? date : WALL_NONE;
+}
+
+static const char *declared_encoding_read(const HttpTransfer *t, Arena *arena)
+{
+        const char *content_type = NULL;
+        (void)curl_easy_getinfo(t->easy.handle, CURLINFO_CONTENT_TYPE, &content_type);
+        return encoding_of_content_type(text_from(content_type), arena);
 }
 
 /* Returns the URL with rel="next" in the Link headers, or TEXT_NONE. Their form is <URL>; rel="next", <URL>;
@@ -55,6 +63,7 @@ int http_fetch(const HttpRequest *request, Arena *arena, HttpResponse *ret)
                 reply = easy_failure_reply(&t.easy, code, arena);
         const WallTime date = date_header_read(&t);
         const Text next_link = next_link_read(&t, arena);
+        const char *encoding = declared_encoding_read(&t, arena);
         transfer_cleanup(&t);
         if (code == CURLE_WRITE_ERROR && t.status > 0) {
                 *ret = (HttpResponse){ .status = t.status,
@@ -68,6 +77,7 @@ int http_fetch(const HttpRequest *request, Arena *arena, HttpResponse *ret)
                 return code == CURLE_ABORTED_BY_CALLBACK ? -ECANCELED : -EIO;
         }
         *ret = (HttpResponse){ .status = reply.status, .body = reply.body, .date = date, .next_link = next_link };
+        ret->encoding = encoding;
         (void)retry_after_parse(reply.retry_after, clock_wall(), &ret->retry_after);
         return 0;
 }

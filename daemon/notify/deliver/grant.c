@@ -3,9 +3,9 @@
 #include <errno.h>
 
 #include "base/clock.h"
+#include "base/encoding.h"
 #include "base/json.h"
 #include "deliver/answer.h"
-#include "files/encoding.h"
 #include "files/file.h"
 #include "jwt.h"
 #include "text/sink.h"
@@ -37,7 +37,7 @@ static int token_file_read(const OAuthClient *client, Arena *arena, OAuthToken *
 {
         Text content = TEXT("");
         int r = file_read(arena, client->token_file.data, TOKEN_BYTES_MAX, &content);
-        Text token = text_trim(text_decode_unicode(arena, content));
+        Text token = text_trim(text_decode_if_marked(arena, content));
         Span lifetime = token_lifetime(token, FILE_LIFETIME_SECONDS_ASSUMED, arena);
         const char *fault = NULL;
         if (r < 0)

@@ -1,7 +1,8 @@
 #include "ics_text.h"
 
 #include "base/buffer.h"
-#include "files/encoding.h"
+#include "base/encoding.h"
+#include "calendar/ics.h"
 
 enum {
         DEPTH_MAX = 8,
@@ -25,7 +26,7 @@ typedef struct IcsFilter {
         bool is_zone, is_oversized;
 } IcsFilter;
 
-/* Runs before Windows-1252 is detected, because some programs fold in the middle of a character. */
+/* Runs before the UTF-8 is checked, because some programs fold in the middle of a character. */
 static Text lines_unfold(Text content, Arena *arena)
 {
         Buffer b = buffer_in(arena);
@@ -40,6 +41,14 @@ static Text lines_unfold(Text content, Arena *arena)
                         buffer_put(&b, part);
         }
         return buffer_text(&b);
+}
+
+bool ics_is_utf8(Text content)
+{
+        if (text_is_utf8(content))
+                return true;
+        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
+        return text_is_utf8(lines_unfold(content, scratch));
 }
 
 static bool property_is_needed(Text name)
@@ -115,8 +124,8 @@ const char *ics_text_prepare(Text content, Arena *arena, IcsComponents *ret)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         IcsFilter f = { .arena = arena, .kept = buffer_in(scratch) };
-        Text lines = text_decode(scratch, lines_unfold(text_decode_unicode(scratch, content), scratch));
-        bool is_sound = text_is_utf8(lines), has_begun = false;
+        Text lines = text_decode(scratch, lines_unfold(text_decode_if_marked(scratch, content), scratch), NULL).text;
+        bool is_sound = true, has_begun = false;
         for (Text line; is_sound && text_split(&lines, '\n', &line);) {
                 line = text_trim(text_without_bom(line));
                 if (line.len == 0)

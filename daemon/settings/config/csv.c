@@ -391,8 +391,8 @@ int csv_visit(Arena *arena, Text file, Text content, const CsvLayout *layout, co
 {
         const size_t errors_before = report->errors;
         CsvReader c = { arena, report, file, layout, setting_get(setting_get(options, "columns"), layout->name) };
-        Text text = file_decode(arena, file, content, report);
-        if (!file_is_text(file, &text, report))
+        Text text = content;
+        if (!file_decode(arena, file, (FileEncoding){ 0 }, &text, report))
                 return -EINVAL;
         if (text.len > 0 && strchr("{[<", text.data[0])) {
                 report_error(report, file, 1,
@@ -515,8 +515,10 @@ CsvHeader csv_header_read(Arena *arena, Text content, const CsvLayout *layout, c
 {
         CLEANUP(report_freep) Report *ignored = report_new();
         CsvReader c = { arena, ignored, TEXT(""), layout, setting_get(setting_get(options, "columns"), layout->name) };
-        const Text text = file_decode(arena, c.file, content, ignored);
-        if (!text_is_utf8(text) || text.len == 0 || strchr("{[<", text.data[0]) || !unknown_header_scan(&c, text))
+        Text text = content;
+        if (!file_decode(arena, c.file, (FileEncoding){ 0 }, &text, ignored))
+                return (CsvHeader){ 0 };
+        if (text.len == 0 || strchr("{[<", text.data[0]) || !unknown_header_scan(&c, text))
                 return (CsvHeader){ 0 };
         header_read(&c);
         CsvHeader header = { c.headings, c.is_taken, c.width };
@@ -563,8 +565,8 @@ Text csv_copy_used_columns(Arena *arena, Text file, Text content, const CsvLayou
                 return TEXT_NONE;
 
         CsvReader c = { arena, ignored, file, layout, setting_get(setting_get(options, "columns"), layout->name) };
-        Text text = file_decode(arena, file, content, report);
-        if (!file_is_text(file, &text, ignored) || !header_scan(&c, text, is_heading))
+        Text text = content;
+        if (!file_decode(arena, file, (FileEncoding){ 0 }, &text, ignored) || !header_scan(&c, text, is_heading))
                 return TEXT_NONE;
         header_read(&c);
 

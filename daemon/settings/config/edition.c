@@ -10,7 +10,6 @@
 #include "base/base64.h"
 #include "config/loader.h"
 #include "config/shipped.h"
-#include "files/encoding.h"
 
 struct SeenFile {
         SeenFile *next;
@@ -68,7 +67,7 @@ static int own_file_read(const Loader *l, Arena *arena, Text name, size_t bytes_
         return file_read(arena, loader_path(l, name).data, bytes_max, ret);
 }
 
-int loader_read_bytes(Loader *l, Arena *arena, Text name, size_t bytes_max, Text *ret)
+int loader_read(Loader *l, Arena *arena, Text name, size_t bytes_max, Text *ret)
 {
         Text kept_as = text_equal(name, l->main_file) ? TEXT("") : name; /* each may call it what it likes */
         (void)loader_charge_to(l, name);
@@ -81,17 +80,6 @@ int loader_read_bytes(Loader *l, Arena *arena, Text name, size_t bytes_max, Text
         if (r >= 0)
                 loader_remember_file(l, name, *ret);
         return r;
-}
-
-int loader_read(Loader *l, Arena *arena, Text name, size_t bytes_max, Text *ret)
-{
-        Text bytes;
-        int r = loader_read_bytes(l, arena, name, bytes_max, &bytes);
-        if (r < 0)
-                return r;
-        *ret = text_ends(name, TEXT(".ics")) ? text_decode_unicode(arena, bytes)
-                                             : file_decode(arena, name, bytes, l->report);
-        return 0;
 }
 
 static int edition_folder(Loader *l, Text kept_as, FolderList *ret)

@@ -1,5 +1,6 @@
 /* load.c - files in, one configuration out: all that is read, in the order in which one needs the other. */
 #include "config/channel_usage.h"
+#include "config/file_encoding.h"
 #include "config/loader.h"
 #include "config/lookup_load.h"
 #include "config/outbound.h"
@@ -69,7 +70,8 @@ static bool file_collect(Loader *l, Text file, Section only)
         if (r < 0)
                 report_error(l->report, file, 0, "could not read the file: %s",
                              file_error_text(l->scratch, r, CONFIG_BYTES_MAX));
-        else if (setting_read(l->arena, file, content, l->report, &root) < 0)
+        else if (!loader_decode(l, l->scratch, NULL, file, &content) ||
+                 setting_read(l->arena, file, content, l->report, &root) < 0)
                 root = NULL;
         for (Setting *s = root ? root->first : NULL, *next; s; s = next) {
                 bool is_section = false;
@@ -261,6 +263,7 @@ static void parts_load(void *userdata)
 {
         static void (*const STEPS[])(Loader *l) = {
                 tree_read,
+                load_encodings,
                 load_outbound,
                 load_main,
                 load_brand,

@@ -314,9 +314,13 @@ const Option OPTIONS[] = {
         { "columns.*.*", OPTION_TEXTS,
           .sentence = "the heading of this column in the export; several columns are joined with a space, and \"-\" "
                       "ignores the column" },
+        { "encodings", OPTION_GROUP, .sentence = "the encodings of exports that are not UTF-8" },
+        { "encodings.*", OPTION_TEXT,
+          .sentence = "for people, territories, groups, absences, duty or holidays: an encoding such as \"windows-1252\"" },
         { "lookups", OPTION_GROUPS, "lookup", .sentence = "tables that supply the fields which a response lacks" },
         { "lookups.file", OPTION_TEXT,
           .sentence = "CSV file; without one, the response's row in territories.csv is used" },
+        { "lookups.encoding", OPTION_TEXT, .sentence = "the file's encoding if it is not UTF-8, such as \"windows-1252\"" },
         { "lookups.match", OPTION_GROUP, .sentence = "the fields that select a row of the file; all must match",
           .also = "key|keys|by|on" },
         { "lookups.match.*", OPTION_TEXT, .sentence = "heading of the column that is compared with this field" },

@@ -5,8 +5,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/encoding.h"
 #include "config/loader.h"
-#include "files/encoding.h"
 #include "files/file.h"
 
 static const char UNIT_PREFIX[] = "closedloop";
@@ -231,7 +231,7 @@ static Text secret_line(Loader *l, const Setting *group, Text content)
         bool keeps_mark = text_is(group->name, "web") && text_starts(content, TEXT("\ufeff"));
         bool is_wide = content.len > 0 && memchr(content.data, '\0', content.len);
         Text text = keeps_mark ? content
-                    : is_wide  ? text_decode_unicode(l->scratch, content)
+                    : is_wide  ? text_decode_if_marked(l->scratch, content)
                                : text_without_bom(content);
         size_t end = 0;
         while (end < text.len && text.data[end] != '\r' && text.data[end] != '\n')

@@ -7,7 +7,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "files/encoding.h"
+#include "base/encoding.h"
+
 
 static int descriptor_read(int fd, Arena *arena, size_t bytes_max, Text *ret)
 {
@@ -90,35 +91,56 @@ const char *file_error_text(Arena *arena, int error, size_t bytes_max)
                 .data;
 }
 
-Text file_decode(Arena *arena, Text name, Text bytes, Report *report)
+const char *file_encoding_fault(Text bytes, FileEncoding encoding, Arena *arena)
 {
-        unsigned line = text_undecodable_line(bytes);
-        if (line > 0)
-                report_warning(report, name, line,
-                               "unknown text encoding, assuming Windows-1252; save the file as UTF-8");
-        Text text = text_decode(arena, bytes);
+        if (encoding_choose(bytes, encoding.declared))
+                return arena_textf(arena, "the text is not valid %s; save the file as UTF-8, or name its real encoding",
+                                   encoding.declared).data;
+        const bool is_marked = text_without_bom(bytes).len < bytes.len;
+        if (is_marked || !encoding.example)
+                return "the text is not UTF-8; save the file as UTF-8";
+        return arena_textf(arena, "the text is not UTF-8; save the file as UTF-8 (\"CSV UTF-8\" in Excel), or name its "
+                                  "encoding, such as %s for Western European text", encoding.example).data;
+}
+
+/* With only carriage returns, a leading comment would swallow the whole file. */
+static Text line_ends_normalize(Text text, Arena *arena)
+{
         if (text.len == 0 || memchr(text.data, '\n', text.len) || !memchr(text.data, '\r', text.len))
                 return text;
-        /* With only carriage returns, a leading comment would swallow the whole file. */
         Buffer b = buffer_in(arena);
         for (size_t i = 0; i < text.len; i++)
                 buffer_put_char(&b, text.data[i] == '\r' ? '\n' : text.data[i]);
         return buffer_text(&b);
 }
 
-bool file_is_text(Text name, Text *content, Report *report)
+bool file_decode(Arena *arena, Text name, FileEncoding encoding, Text *content, Report *report)
 {
         if (text_starts(*content, TEXT("PK\x03\x04")) || text_starts(*content, TEXT("\xd0\xcf\x11\xe0"))) {
                 report_error(report, name, 0, "this is a spreadsheet, not a text file; save it as \"CSV UTF-8\"");
                 return false;
         }
-        *content = file_decode(report->arena, name, *content, report);
-        size_t len = content->len > 0 ? strnlen(content->data, content->len) : 0;
-        if (len == content->len && text_is_utf8(*content))
-                return true;
-        report_error(report, name, report_line(*content, len),
-                     "not a text file: it contains a NUL byte or cannot be converted to UTF-8");
-        return false;
+        const DecodedText decoded = text_decode(arena, *content, encoding.declared);
+        const Text text = line_ends_normalize(decoded.text, arena);
+        const size_t len = text.len > 0 ? strnlen(text.data, text.len) : 0;
+        if (len < text.len) {
+                report_error(report, name, report_line(text, len),
+                             "the file contains a NUL byte, so it is not UTF-8 text; if it is UTF-16, save it as UTF-8%s",
+                             encoding.example ? ", or name its encoding as UTF-16LE" : "");
+                return false;
+        }
+        if (decoded.invalid_line > 0) {
+                report_error(report, name, decoded.invalid_line, "%s",
+                             file_encoding_fault(*content, encoding, report->arena));
+                return false;
+        }
+        *content = text;
+        return true;
+}
+
+bool file_is_text(Text name, Text *content, Report *report)
+{
+        return file_decode(report->arena, name, (FileEncoding){ 0 }, content, report);
 }
 
 bool name_is_put_aside(Text name)

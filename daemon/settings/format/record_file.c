@@ -58,19 +58,6 @@ static Text bom_and_opening_bracket_skip(Text input)
         return text_starts(inner, TEXT("[")) ? text_from_offset(input, (size_t)(inner.data - input.data) + 1) : input;
 }
 
-/* Recognises UTF-16 without a byte order mark by its alternating characters and NUL bytes. */
-static bool starts_as_utf16_without_bom(Text bytes)
-{
-        enum {
-                CHECKED_BYTES = 8
-        };
-        for (size_t i = 1; i < CHECKED_BYTES; i++)
-                if (i >= bytes.len || !bytes.data[i] == !bytes.data[i - 1] ||
-                    (bytes.data[i] | bytes.data[i - 1]) < '\t')
-                        return false;
-        return true;
-}
-
 /* Prefixes, lengths and field tags show up as control characters. UTF-16 and gzip contain such bytes too, so they
  * are excluded. */
 bool record_file_is_binary(Text bytes)
@@ -81,7 +68,7 @@ bool record_file_is_binary(Text bytes)
                         return false;
         for (size_t i = 0; i < MIN_OF(bytes.len, (size_t)SNIFFED_BYTES); i++)
                 if ((uint8_t)bytes.data[i] < ' ' && !memchr("\t\r\n", bytes.data[i], 3))
-                        return !starts_as_utf16_without_bom(bytes);
+                        return true;
         return false;
 }
 

@@ -54,7 +54,7 @@ void command_assess(Request *q, const AssessArgs *a, const ClientOptions *option
 {
         ResponseFile file = { 0 };
         progress_begin("Finding the columns", "");
-        if (input_responses_open(q, a->file, (SheetChoice){ a->sheet, a->score }, INPUT_READ_AGAIN, &file))
+        if (input_responses_open(q, a->file, (InputChoice){ a->sheet, a->encoding, a->score }, INPUT_READ_AGAIN, &file))
                 (void)file_assess(q, a, &file);
         progress_end();
         input_file_close(&file);

@@ -49,7 +49,8 @@ static int input_read(Request *q, size_t bytes_max, Arena *arena, Text *ret)
         const Text path = a->file.data ? a->file : TEXT("-");
         ResponseFile file = { 0 };
         Buffer b = buffer_in(arena);
-        if (input_responses_open(q, path, (SheetChoice){ a->sheet }, INPUT_READ_ONCE, &file) && file.bytes > 0)
+        if (input_responses_open(q, path, (InputChoice){ a->sheet, a->encoding }, INPUT_READ_ONCE, &file) &&
+            file.bytes > 0)
                 rewind(file.file);
         while (file.file && !feof(file.file) && !ferror(file.file) && b.len <= bytes_max)
                 b.len += fread(buffer_room(&b, BUFSIZ), 1, BUFSIZ, file.file);

@@ -5,7 +5,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/encoding.h"
 #include "control/progress.h"
+#include "files/report.h"
 #include "files/workbook.h"
 #include "setup/contradiction.h"
 #include "setup/reservoir.h"
@@ -40,8 +42,8 @@ static bool pipe_copy_to_temporary_file(ResponseFile *f)
         return is_copied;
 }
 
-/* Opens the file or standard input. A pipe is copied to a temporary file if it is read twice or may be a workbook,
- * which starts with "PK". Returns false with errno set. */
+/* Opens the file or standard input. A pipe is copied to a temporary file if it is read twice, or may need converting:
+ * a workbook starts with "PK", and the mark of UTF-16 or UTF-32 with 0xff, 0xfe or 0. Returns false with errno set. */
 static bool stream_open(ResponseFile *f, Text path, InputPasses passes)
 {
         struct stat info;
@@ -49,10 +51,11 @@ static bool stream_open(ResponseFile *f, Text path, InputPasses passes)
         if (!f->file || fstat(fileno(f->file), &info) < 0)
                 return false;
         f->bytes = S_ISREG(info.st_mode) ? info.st_size : 0;
-        const bool may_be_workbook = ungetc(getc(f->file), f->file) == 'P';
+        const int first = ungetc(getc(f->file), f->file);
+        const bool may_need_converting = first == 'P' || first == 0 || first >= 0xfe;
         if (ferror(f->file))
                 return false;
-        return S_ISREG(info.st_mode) || (passes == INPUT_READ_ONCE && !may_be_workbook) ||
+        return S_ISREG(info.st_mode) || (passes == INPUT_READ_ONCE && !may_need_converting) ||
                pipe_copy_to_temporary_file(f);
 }
 
@@ -78,23 +81,72 @@ static bool file_convert_if_workbook(Request *q, Text path, SheetWanted sheet, R
         return true;
 }
 
-static bool file_open(Request *q, Text path, SheetWanted sheet, InputPasses passes, ResponseFile *ret)
+typedef struct FileConversion {
+        char *mapped;
+        size_t len;
+        FILE *utf8;
+} FileConversion;
+
+/* Releases the pages that have been read, so that a large file needs no more memory than a small one. */
+static void piece_write(void *userdata, Text piece)
 {
-        ResponseFile f = { q->arena, .progress = progress_set };
-        const bool is_open =
-                stream_open(&f, path, passes)
-                        ? file_convert_if_workbook(q, path, sheet, &f)
-                        : request_fail(q, ERROR_NOT_FOUND, "could not read \"%s\": %s", path.data, strerror(errno));
-        if (is_open)
-                *ret = f;
-        else
-                response_file_close(&f);
-        return is_open;
+        const FileConversion *c = userdata;
+        (void)fwrite(piece.data, 1, piece.len, c->utf8);
+        (void)madvise(c->mapped, c->len, MADV_DONTNEED);
 }
 
-bool input_file_open(Request *q, Text path, Text sheet, InputPasses passes, ResponseFile *ret)
+static const char *mapped_convert_to_utf8(ResponseFile *f, char *mapped, size_t len, const char *declared)
 {
-        return file_open(q, path, (SheetWanted){ sheet }, passes, ret);
+        const Text bytes = { mapped, len };
+        const char *encoding = encoding_choose(bytes, declared);
+        if (!encoding)
+                return NULL;
+        FILE *utf8 = temporary_file_open();
+        if (!utf8)
+                return strerror(errno);
+        const unsigned invalid_line =
+                encoding_convert(bytes, encoding, piece_write, &(FileConversion){ mapped, len, utf8 });
+        const char *fault = fflush(utf8) != 0 || ferror(utf8) ? strerror(errno) : NULL;
+        file_stream_replace(f, utf8);
+        f->encoding = encoding == declared ? declared : NULL;
+        return invalid_line > 0 ? response_file_encoding_fault(f, invalid_line, bytes, declared) : fault;
+}
+
+static const char *file_convert_to_utf8(ResponseFile *f, const char *declared)
+{
+        if (f->bytes == 0)
+                return NULL;
+        const size_t len = (size_t)f->bytes;
+        char *bytes = mmap(NULL, len, PROT_READ, MAP_PRIVATE, fileno(f->file), 0);
+        if (bytes == MAP_FAILED)
+                return strerror(errno);
+        const char *fault = mapped_convert_to_utf8(f, bytes, len, declared);
+        (void)munmap(bytes, len);
+        return fault;
+}
+
+static bool file_open(Request *q, Text path, SheetWanted sheet, Text encoding, InputPasses passes, ResponseFile *ret)
+{
+        const char *declared = encoding_of_option(encoding, q->arena);
+        if (encoding.data && !declared)
+                return request_fail(q, ERROR_USAGE,
+                                    "unknown encoding %s; use a name such as windows-1252, macintosh or shift_jis",
+                                    report_quote(q->arena, encoding));
+        ResponseFile f = { q->arena, .progress = progress_set };
+        if (!stream_open(&f, path, declared ? INPUT_READ_AGAIN : passes)) {
+                (void)request_fail(q, ERROR_NOT_FOUND, "could not read \"%s\": %s", path.data, strerror(errno));
+        } else if (file_convert_if_workbook(q, path, sheet, &f) &&
+                   input_file_check(q, path, file_convert_to_utf8(&f, declared))) {
+                *ret = f;
+                return true;
+        }
+        response_file_close(&f);
+        return false;
+}
+
+bool input_file_open(Request *q, Text path, InputChoice choice, InputPasses passes, ResponseFile *ret)
+{
+        return file_open(q, path, (SheetWanted){ choice.sheet }, choice.encoding, passes, ret);
 }
 
 /* Returns true if the sheet has individual responses with a score. `userdata` is the value of --score. A summary
@@ -124,9 +176,10 @@ static bool sheet_has_score(const void *userdata, Text csv)
         return !plan.scores->may_be_summary && !contradiction_check_summary_table(&s, &plan);
 }
 
-bool input_responses_open(Request *q, Text path, SheetChoice choice, InputPasses passes, ResponseFile *ret)
+bool input_responses_open(Request *q, Text path, InputChoice choice, InputPasses passes, ResponseFile *ret)
 {
-        return file_open(q, path, (SheetWanted){ choice.sheet, sheet_has_score, &choice.score }, passes, ret);
+        const SheetWanted sheet = { choice.sheet, sheet_has_score, &choice.score };
+        return file_open(q, path, sheet, choice.encoding, passes, ret);
 }
 
 bool input_file_check(Request *q, Text path, const char *fault)

@@ -23,16 +23,6 @@ enum {
         FEW_COMMENTS = 300
 };
 
-/* Works like input_file_check(), but also fails if the file's encoding is unknown. A model trained on such text
- * would validate well, and yet recognise no real comment. */
-static bool file_check_fault_and_encoding(Request *q, Text path, ResponseFile *f, const char *fault)
-{
-        if (f->has_unknown_encoding)
-                fault = f->warnings.texts[0].data;
-        f->warnings.count = fault ? 0 : f->warnings.count;
-        return input_file_check(q, path, fault);
-}
-
 /* ---- Sources of labelled comments ---- */
 
 static void file_close_and_keep_warnings(ResponseFile *f, Examples *examples)
@@ -46,8 +36,7 @@ static bool examples_collect_from_columns(Request *q, const ModelTrainArgs *a, R
                                           Examples *examples)
 {
         CommentFile comments;
-        if (!file_check_fault_and_encoding(q, a->file, file,
-                                           comment_file_open(file, (Text[]){ a->text, a->label, a->score }, &comments)))
+        if (!input_file_check(q, a->file, comment_file_open(file, (Text[]){ a->text, a->label, a->score }, &comments)))
                 return false;
         if (!a->label.data && !comments.leaves[COMMENT_SCORE])
                 return request_misused(q, TEXT("specify the score column with --score"));
@@ -57,8 +46,9 @@ static bool examples_collect_from_columns(Request *q, const ModelTrainArgs *a, R
 static bool examples_collect_from_file(Request *q, const ModelTrainArgs *a, double max_score, Examples *examples)
 {
         ResponseFile file = { 0 };
-        const bool is_read = input_file_open(q, a->file, a->sheet, INPUT_READ_AGAIN, &file) &&
-                             examples_collect_from_columns(q, a, &file, max_score, examples);
+        const bool is_read =
+                input_file_open(q, a->file, (InputChoice){ a->sheet, a->encoding }, INPUT_READ_AGAIN, &file) &&
+                examples_collect_from_columns(q, a, &file, max_score, examples);
         file_close_and_keep_warnings(&file, examples);
         return is_read;
 }
@@ -71,11 +61,10 @@ static void export_record_add(void *userdata, Text value)
 static bool responses_collect_from_export(Request *q, const ModelTrainArgs *a, PastResponses *past)
 {
         ResponseFile *file = &past->file;
-        if (!input_file_open(q, a->file, a->sheet, INPUT_READ_ONCE, file))
+        if (!input_file_open(q, a->file, (InputChoice){ a->sheet, a->encoding }, INPUT_READ_ONCE, file))
                 return false;
         file->options = (SurveyOptions){ past->config, past->source };
-        const bool is_read =
-                file_check_fault_and_encoding(q, a->file, file, response_file_read(file, export_record_add, past));
+        const bool is_read = input_file_check(q, a->file, response_file_read(file, export_record_add, past));
         file_close_and_keep_warnings(file, past->examples);
         return is_read;
 }
@@ -337,9 +326,8 @@ void command_model_predict(Request *q, const ModelPredictArgs *a, const ClientOp
                                    "cannot use the model \"%s\": %s", a->model.data, error);
                 return;
         }
-        if (input_file_open(q, a->file, a->sheet, INPUT_READ_AGAIN, &file) &&
-            file_check_fault_and_encoding(q, a->file, &file,
-                                          comment_file_open(&file, (Text[COMMENT_COLUMN_MAX]){ a->text }, &comments)))
+        if (input_file_open(q, a->file, (InputChoice){ a->sheet, a->encoding }, INPUT_READ_AGAIN, &file) &&
+            input_file_check(q, a->file, comment_file_open(&file, (Text[COMMENT_COLUMN_MAX]){ a->text }, &comments)))
                 (void)input_file_check(q, a->file, comment_file_read(&comments, prediction_print, &p));
         input_file_close(&file);
 }

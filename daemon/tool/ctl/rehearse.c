@@ -172,7 +172,8 @@ static bool undated_file_refuse(Rehearsing *x, const Source *source)
 
 static bool file_take(Rehearsing *x, const Source *source, Text path)
 {
-        if (!input_responses_open(x->q, path, (SheetChoice){ x->args->sheet }, INPUT_READ_ONCE, &x->file))
+        const InputChoice choice = { x->args->sheet, x->args->encoding };
+        if (!input_responses_open(x->q, path, choice, INPUT_READ_ONCE, &x->file))
                 return false;
         if (!source->place_of[FIELD_SUBMITTED])
                 return undated_file_refuse(x, source);

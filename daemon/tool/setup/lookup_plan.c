@@ -54,7 +54,10 @@ static void field_put(Buffer *b, const LookupPlanField *field)
 
 static void accounts_put(Buffer *b, const LookupPlan *lookup)
 {
-        buffer_putf(b, "  { file = \"%s\";\n    match = { ", lookup->file);
+        buffer_putf(b, "  { file = \"%s\";", lookup->file);
+        if (lookup->encoding.data)
+                buffer_putf(b, " encoding = \"" TEXT_F "\";", TEXT_ARG(lookup->encoding));
+        buffer_put_literal(b, "\n    match = { ");
         field_put(b, &lookup->key);
         buffer_put_literal(b, " };\n    fields = {\n");
         for (size_t i = 0; i < lookup->count; i++) {

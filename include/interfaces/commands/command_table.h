@@ -33,7 +33,8 @@
 #define ARG_HTML ARG(HTML, html, NULL, NO_PAGE, .about = "print a self-contained HTML page")
 #define INIT_CHANNEL_DEFAULT "email"
 #define INIT_CHANNEL_TYPES "email, slack, teams, google-chat, mattermost, discord or webhook"
-#define ARG_SHEET ARG(TEXT, sheet, "NAME", .about = "the sheet of an .xlsx workbook, by name or number")
+#define ARG_INPUT ARG(TEXT, sheet, "NAME", .about = "the sheet of an .xlsx workbook, by name or number") \
+        ARG(TEXT, encoding, "NAME", .about = "the encoding of files that are not UTF-8, such as windows-1252")
 #define ARG_FORMATS ARG_HTML ARG(CSV, csv, NULL, OR, NO_PAGE, .about = "print the main table as CSV")
 #define ARG_DAYS ARG(DAY, from, "DAY", .about = "first day") ARG(DAY, until, "DAY", .about = "last day")
 #define OUTCOME_NAMES "recovered|partly|lost|declined|wrong-person|already-handled|duplicate|not-a-complaint|unreachable"
@@ -421,7 +422,7 @@
           "accept a replaced Kafka cluster", .view = CLUSTER_ACCEPT) \
         X(MAP_TEST, "map test", SETUP, CLI, ADMINISTER, TASK, command_map_test, MapTestArgs, ARG_CONFIG("DIR") \
           ARG(TEXT, source, "SOURCE", OPERAND, REQUIRED) ARG(TEXT, file, "FILE", OPERAND, EXPECTED) \
-          ARG(TEXT, header, "NAME=HEX", .about = "the record header that holds the schema ID") ARG_SHEET, \
+          ARG(TEXT, header, "NAME=HEX", .about = "the record header that holds the schema ID") ARG_INPUT, \
           "test the field mapping and rules on sample records. FILE may be - for standard input. With -c, no daemon " \
           "is needed", .view = MAP_TEST, .example = "-c /etc/closedloop survey response.json") \
         X(NOTIFY_TEST, "notify test", SETUP, CLI, ADMINISTER, TASK, command_notify_test, NotifyTestArgs, \
@@ -470,7 +471,7 @@
                        "as an order value") \
           ARG(CHOICE, date_order, .choices = "day-first|month-first", .about = "how to read dates such as 03/04/2026") \
           ARG(NUMBER, minutes, "N", .max = 24 * 60, .about = "minutes of work per call; default: 30") \
-          ARG(CHOICE, language, .choices = "en|de|es|fr|pt|ar", .about = "the language of the HTML page") ARG_SHEET \
+          ARG(CHOICE, language, .choices = "en|de|es|fr|pt|ar", .about = "the language of the HTML page") ARG_INPUT \
           ARG(FLAG, no_quotes, .about = "do not quote comments"), \
           "summarise a survey export and estimate the calls needed. Reads CSV, JSON or .xlsx, and needs no daemon or " \
           "configuration. Columns are detected automatically; pass \"none\" to leave one out", .view = ASSESS, .html = PAGE_ASSESSMENT_HTML, \
@@ -478,7 +479,7 @@
         X(INIT, "init", SETUP, LOCAL, ADMINISTER, CLIENT, command_init, InitArgs, \
           ARG(TEXT, directory, "DIR", OPERAND, REQUIRED) \
           ARG(TEXT, add_source, "NAME", .about = "add a survey with this name to the configuration in DIR") \
-          ARG(TEXT, sample, "FILE", .about = "take the sample from this CSV, JSON or .xlsx file instead of the topic") ARG_SHEET \
+          ARG(TEXT, sample, "FILE", .about = "take the sample from this CSV, JSON or .xlsx file instead of the topic") ARG_INPUT \
           ARG(TEXT, preset, "NAME", .about = "use this survey platform's field mapping") \
           ARG(TEXT, split, "PATH", .about = "the path of an array of responses in each record, or none") \
           ARG(FLAG, yes, .about = "do not prompt; use defaults for missing values") \
@@ -554,7 +555,7 @@
         X(REHEARSE, "rehearse", SETUP, LOCAL, ADMINISTER, CLIENT, command_rehearse, RehearseArgs, ARG_CONFIG("NEW", EXPECTED) \
           ARG(DAY, from, "DAY", EXPECTED, .about = "first day") ARG(DAY, until, "DAY", .about = "last day; default: today") \
           ARG(TEXT, against, "OLD", .about = "compare with the configuration in this directory") ARG_FORMATS \
-          ARG(TEXT, file, "FILE", .about = "read this CSV, JSON or .xlsx file instead of Kafka") ARG_SHEET \
+          ARG(TEXT, file, "FILE", .about = "read this CSV, JSON or .xlsx file instead of Kafka") ARG_INPUT \
           ARG(TEXT, source, "NAME", .about = "only this source; with --file, the source that maps it") \
           ARG(TEXT, react, "PERCENT", .about = "the share of notifications that lead to a call; default: 60") \
           ARG(TEXT, within, "TIME", .about = "how soon those calls are made; default: \"4 working hours\"") \
@@ -565,7 +566,7 @@
           .example = "-c ./new --against /etc/closedloop --from 2027-01-01") \
         X(MODEL_TRAIN, "model train", SETUP, LOCAL, ADMINISTER, CLIENT, command_model_train, ModelTrainArgs, \
           ARG(TEXT, output, "MODEL", REQUIRED, .about = "the model file to write") \
-          ARG(TEXT, file, "FILE", .about = "a CSV, JSON or .xlsx file with comments") ARG_SHEET \
+          ARG(TEXT, file, "FILE", .about = "a CSV, JSON or .xlsx file with comments") ARG_INPUT \
           ARG(TEXT, text, "COLUMN", .about = "the column with the comments") \
           ARG(TEXT, label, "COLUMN", .about = "the column with the labels") \
           ARG(CHOICE, from, NULL, OR, .choices = "scores|causes", .about = "take the labels from scores or from root causes") \
@@ -579,7 +580,7 @@
           .example = "--file comments.csv --text comment --label topic --output topics.model") \
         X(MODEL_PREDICT, "model predict", SETUP, LOCAL, ADMINISTER, CLIENT, command_model_predict, ModelPredictArgs, \
           ARG(TEXT, model, "MODEL", REQUIRED, .about = "the model file") \
-          ARG(TEXT, file, "FILE", REQUIRED, .about = "a CSV, JSON or .xlsx file with comments") ARG_SHEET \
+          ARG(TEXT, file, "FILE", REQUIRED, .about = "a CSV, JSON or .xlsx file with comments") ARG_INPUT \
           ARG(TEXT, text, "COLUMN", REQUIRED, .about = "the column with the comments"), \
           "label the comments in a file. Prints one line per row, in order", .view = "", \
           .example = "--model topics.model --file new.csv --text comment") \

@@ -15,7 +15,6 @@ typedef enum JsonFault {
         JSON_FAULT_EMPTY,
         JSON_FAULT_TOO_LONG,
         JSON_FAULT_TOO_DEEP,
-        JSON_FAULT_NOT_UTF8,
         JSON_FAULT_NOT_JSON,
         JSON_FAULT_DUPLICATE_KEY,
         JSON_FAULT_MAX,
@@ -39,7 +38,7 @@ typedef struct JsonLimits {
         unsigned depth_max; /* 1: no nesting; at most 1024 */
 } JsonLimits;
 
-/* "not UTF-8", "a key stands twice in one object", ... */
+/* "not JSON", "a key stands twice in one object", ... */
 const char *json_fault_text(JsonFault fault);
 
 /* One document that fills the text but for white space. */

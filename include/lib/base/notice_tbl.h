@@ -718,10 +718,11 @@
           "No action is needed.") \
         /* ---- replies by mail */ \
         X(ABSENCES_SKIPPED, ERR, "0ee00d857cd44208a3bad2d66407a131", \
-          "an absence file is too large and was skipped", \
+          "an absence file could not be used and was skipped", \
           "The daemon started without this calendar or table, so the people listed in it get alerts " \
           "as if they were at work.", \
-          "Export a shorter period and run closedloopctl reload, or raise the memory limit (MemoryMax=) and restart.") \
+          "Correct the file and run closedloopctl reload. If it is too large, export a shorter period, or raise the " \
+          "memory limit (MemoryMax=) and restart.") \
         X(CALENDAR_FAILED, WARNING, "fef050cb838a4912bd0053f2449940f6", \
           "an absence calendar cannot be read", \
           "The server is unreachable, rejects the request or returns an incomplete calendar. The last good copy " \

@@ -26,6 +26,7 @@ typedef struct HttpRequest {
 typedef struct HttpResponse {
         int status;
         Text body;
+        const char *encoding; /* of the body, for text_decode(); NULL unless the Content-Type names one */
         Span retry_after; /* the Retry-After header; 0 if there is none */
         WallTime date;    /* the server's time from the Date header; unset if there is none */
         Text next_link;   /* from a Link header with rel="next"; may be absent */

@@ -34,5 +34,7 @@ typedef struct IcsEvents {
 
 /* Those between two instants, give or take a day; in no order. NULL, or what is wrong. */
 const char *ics_read(Text content, WallTime from, WallTime until, Arena *arena, IcsEvents *ret) MUST_CHECK;
+/* Returns whether the calendar is UTF-8 once it is unfolded. Some programs fold a line inside a character. */
+bool ics_is_utf8(Text content);
 /* Returns whether a result of ics_read() says that the calendar exceeds a limit on its size. */
 bool ics_fault_is_size(const char *fault);

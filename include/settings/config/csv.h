@@ -1,4 +1,5 @@
-/* csv.h - reads a table as spreadsheets, CRMs and HR systems export it, in any encoding of encoding.h.
+/* csv.h - reads a table as spreadsheets, CRMs and HR systems export it. The content is UTF-8, or has a byte
+ * order mark.
  * Columns are found by heading, in any order. Titles, footers, other columns and duplicate rows are skipped. In optional
  * columns, "NULL" and similar words are empty.
  * Owns:    nothing; the cells live in the arena, and the array of rows in the report's.

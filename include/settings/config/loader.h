@@ -111,8 +111,7 @@ bool loader_check_url(Loader *l, const Setting *where, const char *key, Text url
 void loader_check_private(Loader *l, const Setting *group, const Proxy *proxy, Text url);
 
 /* edition.c: file_read() and folder_list() of all that belongs to the configuration and is no secret. */
-int loader_read(Loader *l, Arena *arena, Text name, size_t bytes_max, Text *ret) MUST_CHECK;
-int loader_read_bytes(Loader *l, Arena *arena, Text name, size_t bytes_max, Text *ret) MUST_CHECK; /* not decoded */
+int loader_read(Loader *l, Arena *arena, Text name, size_t bytes_max, Text *ret) MUST_CHECK; /* not decoded */
 int loader_list(Loader *l, Text name, FolderList *ret) MUST_CHECK;
 void loader_note(Loader *l, Text name, Text content); /* as if it had been read */
 void loader_remember_file(Loader *l, Text name, Text content); /* so that a reload can say that it has changed */

@@ -15,7 +15,7 @@ void lookup_rows_recall(Loader *l, FieldLookup *lookup);
 
 /* tables/lookup_table.c */
 /* Sets the lookup's table, and returns a copy of the used columns, in the scratch arena. Absent after an error. */
-Text lookup_rows_read(Loader *l, FieldLookup *lookup, Text bytes);
+Text lookup_rows_read(Loader *l, FieldLookup *lookup, Text content);
 /* Returns the layout of territories.csv, followed by the columns of its lookup. */
 CsvLayout lookup_extend_territory_layout(const Loader *l, CsvLayout layout);
 /* Returns the values for Territory.values, from a row that was read with that layout. */

@@ -1,5 +1,5 @@
 /* response_file.h - reads a file of survey responses, record by record, for every command that takes one: CSV or JSON in
- * any text encoding and of any size, or encoded records (format/record_file.h). Arrays, and pages such as
+ * UTF-8 and of any size, or encoded records (format/record_file.h). Arrays, and pages such as
  * {"responses": [...]}, yield their items. A workbook must first be converted (files/workbook.h).
  * Owns:    the open file. Messages are in the arena.
  * Errors:  a message that names the cause; NULL means success. */
@@ -32,7 +32,7 @@ typedef struct ResponseFile {
         bool is_table;
         const JsonValue *questions; /* For a CSV file, the result of survey_csv_questions(). */
         int64_t arrays, pages;      /* The numbers of arrays and pages whose items were read. A page's array counts in both. */
-        bool has_unknown_encoding;
+        const char *encoding;       /* The declared encoding, if the file was converted from it. */
         TextList warnings;
         size_t warning_capacity;
 } ResponseFile;
@@ -43,4 +43,6 @@ typedef void ResponseVisitor(void *userdata, Text record);
 ResponseFile response_file_from_bytes(Text bytes, Arena *arena);
 const char *response_file_read(ResponseFile *f, ResponseVisitor *visit, void *userdata) MUST_CHECK;
 void response_file_warn(ResponseFile *f, Text warning); /* Adds a warning, unless f already has the same one. */
+/* Returns the refusal of a file that has these bytes, and invalid text in this line. */
+const char *response_file_encoding_fault(ResponseFile *f, unsigned line, Text bytes, const char *declared);
 void response_file_close(ResponseFile *f);

@@ -18,3 +18,5 @@ Text table_copy_find(const TableCopy *first, Text name); /* its content; absent:
 Text loader_table_read(Loader *l, const Setting *file, Text copy_name);
 /* `content` must live in the configuration's arena. */
 void loader_table_keep(Loader *l, Text file, Text copy_name, Text content);
+/* Keeps the copy only beside the database, for a file that the edition has under its own name. Returns whether it is new. */
+bool loader_copy_add(Loader *l, Text copy_name, Text content);

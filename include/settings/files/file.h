@@ -24,11 +24,17 @@ bool name_is_put_aside(Text name);
 /* strerror() for a result of file_read(); states the limit if the file is too large. */
 const char *file_error_text(Arena *arena, int error, size_t bytes_max);
 
-/* text_decode(), with a warning if the encoding is in doubt. */
-Text file_decode(Arena *arena, Text name, Text bytes, Report *report);
+typedef struct FileEncoding {
+        const char *declared; /* for text_decode(); may be NULL */
+        const char *example;  /* how the user would declare Windows-1252; NULL if this file's encoding cannot be declared */
+} FileEncoding;
 
-/* Rejects binary files: false after reporting. Content that is not UTF-8 yet is decoded into the report's arena. */
+/* Replaces the bytes of a text file with UTF-8. Returns false after reporting why it cannot. */
+bool file_decode(Arena *arena, Text name, FileEncoding encoding, Text *content, Report *report) MUST_CHECK;
+/* The same without a declared encoding, into the report's arena. */
 bool file_is_text(Text name, Text *content, Report *report);
+/* Returns the refusal of a file that has an invalid line, with its remedies. */
+const char *file_encoding_fault(Text bytes, FileEncoding encoding, Arena *arena);
 
 /* What -c names: that file; of a folder, the main file in it. */
 Text config_main_path(const char *where, Arena *arena);

@@ -1,4 +1,4 @@
-/* input_file.h - opens the file of responses that a command names, and converts a workbook.
+/* input_file.h - opens the file of responses that a command names, and converts a workbook or another encoding.
  * Errors:  false after request_fail(). */
 #pragma once
 
@@ -10,16 +10,17 @@ typedef enum InputPasses {
         INPUT_READ_AGAIN, /* a pipe is copied to an unnamed temporary file */
 } InputPasses;
 
-/* Opens the file; the path "-" is standard input. An .xlsx workbook's sheet is converted to a temporary CSV file. */
-bool input_file_open(Request *q, Text path, Text sheet, InputPasses passes, ResponseFile *ret);
+/* The values of --sheet, --encoding and --score; each may be absent. */
+typedef struct InputChoice {
+        Text sheet, encoding, score;
+} InputChoice;
 
-/* The values of --sheet and --score; either may be absent. */
-typedef struct SheetChoice {
-        Text sheet, score;
-} SheetChoice;
+/* Opens the file; the path "-" is standard input. An .xlsx workbook's sheet, or text in another encoding, is converted
+ * to a temporary file in UTF-8. */
+bool input_file_open(Request *q, Text path, InputChoice choice, InputPasses passes, ResponseFile *ret);
 
 /* Works like input_file_open(), but prefers a workbook sheet that has a score column. */
-bool input_responses_open(Request *q, Text path, SheetChoice choice, InputPasses passes, ResponseFile *ret);
+bool input_responses_open(Request *q, Text path, InputChoice choice, InputPasses passes, ResponseFile *ret);
 
 /* Fails the request if `fault`, an error message such as response_file_read() returns, is not NULL. */
 bool input_file_check(Request *q, Text path, const char *fault);

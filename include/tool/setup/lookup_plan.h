@@ -14,6 +14,7 @@ typedef struct LookupPlanField {
 
 typedef struct LookupPlan {
         const char *file;    /* NULL: territories.csv */
+        Text encoding;       /* Absent: UTF-8. */
         LookupPlanField key; /* Only for a file. */
         LookupPlanField *fields;
         size_t count, capacity; /* Without fields, there is no lookup. */

@@ -83,7 +83,7 @@ def assert_agrees(result: dict, rows: list[dict]) -> None:
 def test_figures_agree_with_python_however_a_spreadsheet_saves_the_file(env: Env) -> None:
     rows = public_rows()
     for locale in LOCALES:
-        assert_agrees(ctl("assess", save(env.folder / f"{locale}.csv", rows, locale)), rows)
+        assert_agrees(ctl("assess", save(env.folder / f"{locale}.csv", rows, locale), "--encoding", "windows-1252"), rows)
 
 
 def test_json_lines_arrays_and_pipes_give_the_same_figures(env: Env) -> None:
@@ -175,7 +175,8 @@ def test_long_files_are_counted_exactly_in_bounded_memory(env: Env) -> None:
     peaks = []
     for count, locale in (20_000, "fr"), (200_000, "de"):
         file = save(env.folder / "export.csv", invented_rows(count), locale, ("csat",))
-        with open(env.folder / "result", "w") as output, subprocess.Popen([CTL, "--json", "assess", file], stdout=output) as process:
+        command = [CTL, "--json", "assess", file, "--encoding", "windows-1252"]
+        with open(env.folder / "result", "w") as output, subprocess.Popen(command, stdout=output) as process:
             seen = []
             while process.poll() is None:
                 seen += re.findall(r"VmHWM:\s+(\d+)", Path(f"/proc/{process.pid}/status").read_text())

@@ -134,9 +134,9 @@ def test_init_reads_exports_with_a_title_and_foreign_headings(env: Env) -> None:
     export = env.folder / "export.csv"
     for name, headings, customer in ("de", "Antwort-ID;Kundennr.;Bewertung;Kommentar", "K41"), ("fi", "Nro;Asiakas;Arvosana;Palaute", None):
         export.write_text(f"Q4 2026\n\n{headings}\n1;K41;2;spät, kalt, teuer, laut\n", encoding="cp1252")
-        done = init(env.folder / name, "--sample", export, *(() if customer else ("--id", "Nro", "--score", "Arvosana")))
+        done = init(env.folder / name, "--sample", export, "--encoding", "cp1252", *(() if customer else ("--id", "Nro", "--score", "Arvosana")))
         assert done.returncode == 0, done
-        read = values(ctl("map", "test", "-c", env.folder / name, "survey", export))
+        read = values(ctl("map", "test", "-c", env.folder / name, "survey", export, "--encoding", "cp1252"))
         assert (read["nps"], read.get("customer")) == (2, customer)
 
 

@@ -198,7 +198,7 @@ def test_untidy_files_train_the_same_model_and_each_row_is_predicted(env: Env) -
     refused = run(*training)
     assert refused.returncode == 65 and "unbalanced" in refused.stderr and model.read_bytes() == tidy
     file.write_text(table([("comment", "bad"), *[("対応が悪かった", "yes"), ("ありがとう", "no")] * 20]), "shift_jis")
-    assert "save it as UTF-8" in run(*training).stderr
+    assert "line 2: the text is not UTF-8" in run(*training).stderr
     assert "would overwrite" in run(*training[:-1], file).stderr
 
 

@@ -58,7 +58,7 @@ SHEET = "xl/worksheets/sheet1.xml"
 READABLE = {
     "CSV": CSV.encode(),
     "semicolons in UTF-16": table(";").encode("utf-16"),
-    "tabs in Windows-1252": table("\t").encode("cp1252", "replace"),
+    "tabs": table("\t").encode(),
     "title, total and footer": f"Survey export\n\n{CSV},,,,,\nTotal,,,435,,\n\nExported by Ana\n".encode(),
     "Qualtrics' header rows": f'{HEADER}\nResponse ID,Recorded Date,Who,Score,Why,Sum\n"{{""ImportId"":""_recordId""}}",,,,,\n{BODY}'.encode(),
     "JSON lines": b"\n".join(LINES),
@@ -75,10 +75,14 @@ READABLE = {
     "a workbook with backslashes in its part names": with_backslashes(),
     **{name: (WORKBOOKS / f"{name}.xlsx").read_bytes() for name in ("libreoffice", "openpyxl", "xlsxwriter", "xlsxwriter-inline")},
 }
+LEGACY = CSV.encode("ascii", "replace") + "r,2026-02-01,c,2,spät,1\n".encode("cp1252")
 UNREADABLE = {
     "it is empty": b" \n",
     "no responses after the header": f"{HEADER}\n".encode(),
     "missing closing quote": f'{CSV}r,2026-02-01,c,2,"Late\n'.encode(),
+    'line 62: the text is not UTF-8; save the file as UTF-8 ("CSV UTF-8" in Excel), or name its encoding, such as --encoding': LEGACY,
+    "--encoding UTF-16LE": CSV.encode("utf-16-le"),
+    "For UTF-16 text": CSV.encode("utf-16-be"),
     "an .xls file": b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1" + bytes(500),
     "it is an archive": gzip.compress(CSV.encode()),
     "a spreadsheet other than .xlsx": archive({"mimetype": b"application/vnd.oasis.opendocument.spreadsheet"}),
@@ -142,6 +146,16 @@ def test_pipes_and_chosen_sheets_give_the_same_count(env: Env) -> None:
         assert set(commands.read(content, *options, is_piped=True).values()) == {60}, options
     for content, reason in (two, '"Earlier", "All responses"'), (READABLE["CSV"], "only to an .xlsx"):
         assert all(code == 64 and reason in message for code, message in commands.read(content, "--sheet", "May").values())
+
+
+def test_every_command_takes_an_encoding(env: Env) -> None:
+    commands = Commands(env)
+    for is_piped in False, True:
+        assert set(commands.read(LEGACY, "--encoding", "windows-1252", is_piped=is_piped).values()) == {61}
+    assert set(commands.read(CSV.encode("utf-16-be"), "--encoding", "UTF-16BE").values()) == {60}
+    assert set(commands.read(CSV.encode("utf-32"), is_piped=True).values()) == {60}
+    assert all(code == 64 and "unknown encoding" in message for code, message in commands.read(LEGACY, "--encoding", "ansi").values())
+    assert all("line 62: the text is not valid euc-jp" in message for _, message in commands.read(LEGACY, "--encoding", "euc-jp").values())
 
 
 def test_workbooks_have_the_values_of_the_csv_file(env: Env) -> None:

@@ -168,7 +168,7 @@ def test_forms_become_json(env: Env):
     for body in b"b=2&a%5B%5D=x+y&&b=1&empty&latin=caf%E9&payload=%7B%22n%22%3A+3%7D", b'{"as": "a=b&c"}':
         assert platform.post(body, typeform(body) | form) == 200
     assert sorted((json.loads(record["payload"]) for record in platform.records()), key=len) == [
-        {"as": "a=b&c"}, {"a[]": "x y", "b": ["2", "1"], "empty": "", "latin": "café", "payload": {"n": 3}}]
+        {"as": "a=b&c"}, {"a[]": "x y", "b": ["2", "1"], "empty": "", "latin": "caf\ufffd", "payload": {"n": 3}}]
 
 
 def multipart(*parts: tuple[str, bytes]) -> bytes:

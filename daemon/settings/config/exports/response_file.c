@@ -2,8 +2,9 @@
 
 #include <errno.h>
 
-#include "files/encoding.h"
+#include "base/encoding.h"
 #include "files/field_guess.h"
+#include "files/file.h"
 #include "format/record_file.h"
 #include "values/spelling.h"
 
@@ -36,11 +37,12 @@ typedef struct Pass {
         const Path *split;
         Layout layout;
         char *bytes;
-        /* The byte order mark (mark_bytes long) stays at the start of `bytes`, so that each piece has it. */
-        size_t len, mark_bytes, unit_bytes;
-        Buffer held;         /* Decoded text that has not been consumed yet. */
+        size_t len;
+        unsigned lines;      /* The number of line ends before `bytes`. */
+        Buffer held;         /* Text that has not been consumed yet. */
         size_t wanted_bytes; /* Parse again only when `held` exceeds this size. */
         SurveyReader *csv;
+        bool is_marked; /* The file begins with a byte order mark. */
         bool is_in_array, has_plain_records;
         unsigned page_depth; /* The number of open objects around the current array. */
         int64_t records;
@@ -60,6 +62,12 @@ void response_file_warn(ResponseFile *f, Text warning)
                 return;
         list->texts = arena_grow(f->arena, list->texts, list->count, &f->warning_capacity, sizeof(Text));
         list->texts[list->count++] = arena_text(f->arena, warning);
+}
+
+const char *response_file_encoding_fault(ResponseFile *f, unsigned line, Text bytes, const char *declared)
+{
+        const FileEncoding encoding = { declared, "--encoding windows-1252" };
+        return arena_textf(f->arena, "line %u: %s", line, file_encoding_fault(bytes, encoding, f->arena)).data;
 }
 
 void response_file_close(ResponseFile *f)
@@ -295,27 +303,16 @@ static const char *csv_records_take(Pass *p, Text *text, bool is_last)
 static const char *encoded_records_take(Pass *p, Text bytes)
 {
         RecordFile records = record_file_open(p->source, bytes);
-        if (records.layout == RECORD_FILE_SINGLE && !p->source->format && bytes.data[0] != '\0')
-                return "it is neither CSV nor JSON; for Avro or Protobuf, the source needs a schema registry or a "
-                       "schema_file";
+        if (records.layout == RECORD_FILE_SINGLE && !p->source->format && !text_starts(bytes, TEXT("\0\0")))
+                return "it is neither CSV nor JSON in UTF-8. For UTF-16 text, save the file as UTF-8, or add "
+                       "--encoding "
+                       "UTF-16LE. For Avro or Protobuf, the source needs a schema registry or a schema_file";
         for (Text record; record_file_next(&records, &record);)
                 record_visit(p, record);
         return NULL;
 }
 
 /* ---- Recognising the file ---- */
-
-/* Returns whether over a tenth of the lines are in an unsupported encoding, such as Shift JIS, which would be
- * misread as Windows-1252. */
-static bool has_unknown_encoding(Text bytes)
-{
-        size_t lines = 0, undecodable = 0;
-        if (text_undecodable_line(bytes) == 0)
-                return false;
-        for (Text line; text_split(&bytes, '\n', &line); lines++)
-                undecodable += text_undecodable_line(line) > 0;
-        return undecodable * 10 > lines;
-}
 
 static const char *unsupported_format_error(Text start)
 {
@@ -333,20 +330,6 @@ static const char *unsupported_format_error(Text start)
                         if (text_starts(text_trim(text_without_bom(start)), magic))
                                 return FORMATS[i][1];
         return NULL;
-}
-
-static void encoding_sniff(Pass *p, Text start)
-{
-        if (text_starts(start, TEXT("\xff\xfe\0\0")) || text_starts(start, TEXT("\0\0\xfe\xff")))
-                p->mark_bytes = 4;
-        else if (text_starts(start, TEXT("\xff\xfe")) || text_starts(start, TEXT("\xfe\xff")))
-                p->mark_bytes = 2;
-        else if (record_file_is_binary(start))
-                p->layout = LAYOUT_ENCODED;
-        p->unit_bytes = p->mark_bytes > 0 ? p->mark_bytes : memchr(start.data, 0, MIN_OF(start.len, 2U)) ? 2 : 1;
-        p->f->has_unknown_encoding = p->layout != LAYOUT_ENCODED && p->unit_bytes == 1 && has_unknown_encoding(start);
-        if (p->f->has_unknown_encoding)
-                response_file_warn(p->f, TEXT("cannot detect the file's encoding; save it as UTF-8"));
 }
 
 /* Decides between CSV, JSON and encoded records. CSV is the fallback, because a table may have a single column, or
@@ -371,23 +354,27 @@ static Layout layout_detect(const Pass *p, Text text)
 
 /* ---- Pieces ---- */
 
-/* Returns how many buffered bytes to decode: up to the last line end, or else up to the last JSON delimiter or
- * space, so that no character is cut in two. */
-static size_t decodable_byte_count(const Pass *p)
+/* Returns how many buffered bytes to take: up to the last line end, or else up to the last JSON delimiter or space, so
+ * that no character is cut in two. */
+static size_t whole_byte_count(const Pass *p)
 {
-        static const char *const WANTED[] = { "\n", "\r", "}\", " };
-        for (size_t choice = 0; choice < COUNT_OF(WANTED); choice++) {
-                for (size_t end = p->len - p->len % p->unit_bytes; end > p->mark_bytes; end -= p->unit_bytes) {
-                        int sum = 0, nonzero = 0;
-                        for (size_t i = end - p->unit_bytes; i < end; i++) {
-                                sum += (uint8_t)p->bytes[i];
-                                nonzero += p->bytes[i] != 0;
-                        }
-                        if (nonzero == 1 && strchr(WANTED[choice], sum))
-                                return end;
-                }
+        for (const char *wanted = "\n\r}\", "; *wanted; wanted++) {
+                const char *last = memrchr(p->bytes, *wanted, p->len);
+                if (last)
+                        return (size_t)(last - p->bytes) + 1;
         }
         return p->len;
+}
+
+static const char *piece_check_utf8(Pass *p, Text piece)
+{
+        if (!text_is_utf8(piece)) {
+                const unsigned line = p->lines + text_convert(p->arena, piece, "UTF-8").invalid_line;
+                return response_file_encoding_fault(p->f, line, p->is_marked ? TEXT("\ufeff") : TEXT(""), NULL);
+        }
+        for (const char *at = piece.data; (at = memchr(at, '\n', (size_t)(piece.data + piece.len - at))); at++)
+                p->lines++;
+        return NULL;
 }
 
 /* Reads the CSV header. Returns false, and consumes nothing, if the order of day and month is ambiguous and later
@@ -407,8 +394,6 @@ static bool csv_begin(Pass *p, Text *text, bool is_last)
 /* Passes the complete records to the visitor, and removes them from *text. */
 static const char *records_take(Pass *p, Text *text, bool is_last)
 {
-        if (p->layout == LAYOUT_UNKNOWN)
-                p->layout = layout_detect(p, *text);
         p->f->is_table = p->layout == LAYOUT_CSV;
         if (p->layout == LAYOUT_ENCODED)
                 return is_last ? encoded_records_take(p, *text) : NULL;
@@ -419,13 +404,22 @@ static const char *records_take(Pass *p, Text *text, bool is_last)
         return NULL;
 }
 
-static const char *buffered_bytes_decode_and_parse(Pass *p, bool is_last)
+static const char *buffered_bytes_parse(Pass *p, bool is_last)
 {
-        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
-        const Text bytes = { p->bytes, is_last || p->layout == LAYOUT_ENCODED ? p->len : decodable_byte_count(p) };
-        buffer_put(&p->held, p->layout == LAYOUT_ENCODED ? bytes : text_decode(scratch, bytes));
-        memmove(p->bytes + p->mark_bytes, p->bytes + bytes.len, p->len - bytes.len);
-        p->len = p->mark_bytes + p->len - bytes.len;
+        const size_t taken = is_last || p->layout == LAYOUT_ENCODED ? p->len : whole_byte_count(p);
+        Text piece = { p->bytes, taken };
+        if (p->layout == LAYOUT_UNKNOWN) {
+                piece = text_without_bom(piece);
+                p->is_marked = piece.len < taken;
+        }
+        buffer_put(&p->held, piece);
+        if (p->layout == LAYOUT_UNKNOWN)
+                p->layout = layout_detect(p, buffer_text(&p->held));
+        const char *invalid = p->layout == LAYOUT_ENCODED ? NULL : piece_check_utf8(p, piece);
+        if (invalid)
+                return invalid;
+        memmove(p->bytes, p->bytes + taken, p->len - taken);
+        p->len -= taken;
         if (p->held.len > HELD_BYTES_MAX)
                 return "the file is too large for encoded records (limit: 512 MiB)";
         if (p->held.len <= p->wanted_bytes && !is_last)
@@ -459,9 +453,9 @@ const char *response_file_read(ResponseFile *f, ResponseVisitor *visit, void *us
                 const char *fault = ferror(f->file) ? strerror(errno)
                                     : is_first      ? unsupported_format_error(start)
                                                     : NULL;
-                if (is_first && !fault)
-                        encoding_sniff(&p, start);
-                fault = fault ? fault : buffered_bytes_decode_and_parse(&p, is_last);
+                if (is_first && record_file_is_binary(start))
+                        p.layout = LAYOUT_ENCODED;
+                fault = fault ? fault : buffered_bytes_parse(&p, is_last);
                 if (fault)
                         return fault;
                 if (f->progress && f->bytes > 0)

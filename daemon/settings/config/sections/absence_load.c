@@ -4,9 +4,11 @@
 
 #include "calendar/ics.h"
 #include "config/absence_table.h"
+#include "config/file_encoding.h"
 #include "config/leave_calendar.h"
 #include "config/loader.h"
 #include "config/syntax.h"
+#include "config/table_copy.h"
 #include "files/file.h"
 
 /* ---- calendars -------------------------------------------------------------------------------------------------- */
@@ -49,23 +51,51 @@ static void calendar_read(Loader *l, Text file, Text content)
                                leave.strangers);
 }
 
+static void table_take(Loader *l, Text file, Text content)
+{
+        (void)loader_copy_add(l, table_copy_name(file, NULL, 0, l->arena), arena_text(l->arena, content));
+        absence_table_read(l, file, content, leave_horizon(l->config, l->now));
+}
+
+static bool content_decode(Loader *l, Text file, Text *content)
+{
+        if (is_calendar(l, file))
+                return loader_decode_calendar(l, "absences", file, content);
+        return loader_decode(l, l->scratch, "absences", file, content);
+}
+
+static bool has_invalid_text(const Loader *l, Text file, Text content)
+{
+        CLEANUP(report_freep) Report *ignored = report_new();
+        Loader trial = *l;
+        trial.report = ignored;
+        return !content_decode(&trial, file, &content);
+}
+
 static void file_take(Loader *l, const Setting *item)
 {
-        if (loader_is_unaffordable(l, item->text)) {
-                file_skip_unread(l, item->text, memory_shortage_text(item->text, l->scratch));
+        const Text file = item->text;
+        if (loader_is_unaffordable(l, file)) {
+                file_skip_unread(l, file, memory_shortage_text(file, l->scratch));
                 return;
         }
-        Text content;
-        int r = loader_read(l, l->scratch, item->text, ICS_BYTES_MAX, &content);
-        if (r == -EFBIG && l->purpose.is_start)
-                file_skip_unread(l, item->text, file_error_text(l->scratch, r, ICS_BYTES_MAX));
-        else if (r < 0)
-                setting_error(l, item, "absences: %s could not be read: %s", quoted(l, item->text),
-                              file_error_text(l->scratch, r, ICS_BYTES_MAX));
-        else if (is_calendar(l, item->text))
-                calendar_read(l, item->text, content);
+        Text content = table_copy_find(l->purpose.copies, table_copy_name(file, NULL, 0, l->scratch));
+        int r = 0;
+        if (content.data)
+                loader_note(l, file, content);
         else
-                absence_table_read(l, item->text, content, leave_horizon(l->config, l->now));
+                r = loader_read(l, l->scratch, file, ICS_BYTES_MAX, &content);
+
+        const bool is_last_resort = l->lists != NULL; /* The start has failed with the files, and tries the copies. */
+        if (r == -EFBIG && l->purpose.is_start)
+                file_skip_unread(l, file, file_error_text(l->scratch, r, ICS_BYTES_MAX));
+        else if (r < 0)
+                setting_error(l, item, "absences: %s could not be read: %s", quoted(l, file),
+                              file_error_text(l->scratch, r, ICS_BYTES_MAX));
+        else if (is_last_resort && has_invalid_text(l, file, content))
+                file_skip(l, file, "the text is not UTF-8; save the file as UTF-8, or set encodings.absences");
+        else if (content_decode(l, file, &content))
+                (is_calendar(l, file) ? calendar_read : table_take)(l, file, content);
 }
 
 /* ---- the settings ----------------------------------------------------------------------------------------------- */

@@ -78,7 +78,7 @@ static const char *image_type(Text bytes)
 
 static void logo_read(Loader *l, const Setting *logo, Brand *brand)
 {
-        const int r = loader_read_bytes(l, l->arena, logo->text, LOGO_BYTES_MAX, &brand->logo);
+        const int r = loader_read(l, l->arena, logo->text, LOGO_BYTES_MAX, &brand->logo);
         brand->logo_type = r < 0 ? NULL : image_type(brand->logo);
         if (!brand->logo_type)
                 setting_error(l, logo, "cannot use company.logo %s: %s", quoted(l, logo->text),

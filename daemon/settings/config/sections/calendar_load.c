@@ -4,6 +4,7 @@
 
 #include "calendar/date.h"
 #include "calendar/ics.h"
+#include "config/file_encoding.h"
 #include "config/loader.h"
 #include "files/file.h"
 
@@ -88,6 +89,8 @@ static const char *holidays_read(Loader *l, DaysOff *file)
                 return arena_textf(l->scratch, "holidays: %s could not be read: %s%s", quoted(l, name),
                                    file_error_text(l->scratch, r, ICS_BYTES_MAX), r == -ENOENT ? calendar_remedy(l, name) : "")
                         .data;
+        if (!loader_decode_calendar(l, "holidays", name, &content))
+                return NULL;
         const char *fault =
                 ics_read(content, wall_sub(wall_sub(l->now, l->config->reaches_back), span_times(SPAN_DAY, DAYS_BACK)),
                          wall_add(l->now, span_times(SPAN_DAY, DAYS_AHEAD)), l->scratch, &file->events);

@@ -1,4 +1,5 @@
 /* The drill: which answer, into which source, when. */
+#include "base/encoding.h"
 #include "config/loader.h"
 #include "files/file.h"
 #include "rules/timestamp.h"
@@ -37,6 +38,8 @@ void load_drill(Loader *l)
         if (r < 0)
                 setting_error(l, answer, "drill.answer %s could not be read: %s", quoted(l, answer->text),
                               file_error_text(l->scratch, r, ANSWER_BYTES_MAX));
+        else
+                plan->answer = text_decode_if_marked(l->arena, plan->answer);
         plan->within = setting_span(group, "within");
         times_read(l, group, plan);
 }

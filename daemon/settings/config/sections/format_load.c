@@ -1,6 +1,7 @@
 /* format_load.c - loads the options for how a source's records are encoded and split, and the defaults of its
  * fields. */
 #include "config/format_load.h"
+#include "base/encoding.h"
 #include "config/kafka_access.h"
 #include "config/loader.h"
 #include "format/decode.h"
@@ -24,6 +25,7 @@ static const RecordSchema *schema_read(Loader *l, const Setting *group)
                                       file_error_text(l->scratch, r, SCHEMA_FILE_BYTES_MAX));
                         return NULL;
                 }
+                files[i] = text_decode_if_marked(l->arena, files[i]);
         }
         const char *error;
         const RecordSchema *schema = schema_from_avro_or_descriptor_set(files, count, l->arena, &error);

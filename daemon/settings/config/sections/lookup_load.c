@@ -1,6 +1,7 @@
 /* lookup_load.c - reads the option `lookups`, and gives its fields to every source. */
 #include "config/lookup_load.h"
 
+#include "config/file_encoding.h"
 #include "config/table_copy.h"
 #include "files/csv_scan.h"
 
@@ -144,11 +145,12 @@ static void fields_read(Loader *l, const Setting *group, uint64_t keys, LookupDr
 
 /* ---- rows -------------------------------------------------------------------------------------------------------- */
 
-static void rows_load(Loader *l, const Setting *file, FieldLookup *lookup)
+static void rows_load(Loader *l, const Setting *group, FieldLookup *lookup)
 {
         lookup->copy_name = table_copy_name(lookup->file, lookup->headings, lookup->heading_count, l->arena);
-        const Text bytes = loader_table_read(l, file, lookup->copy_name);
-        const Text copy = bytes.data ? lookup_rows_read(l, lookup, bytes) : TEXT_NONE;
+        Text content = loader_table_read(l, setting_child(group, "file"), lookup->copy_name);
+        const bool is_text = content.data && loader_decode_lookup(l, group, &content);
+        const Text copy = is_text ? lookup_rows_read(l, lookup, content) : TEXT_NONE;
         if (copy.data)
                 loader_table_keep(l, lookup->file, lookup->copy_name, arena_text(l->arena, copy));
         (void)loader_charge_to(l, l->main_file);
@@ -226,7 +228,9 @@ void load_lookups(Loader *l, Source *sources)
                         continue;
 
                 if (file)
-                        rows_load(l, file, &lookup);
+                        rows_load(l, group, &lookup);
+                else if (setting_get(group, "encoding"))
+                        setting_error(l, group, "encoding needs file; for territories.csv, use encodings.territories");
                 lookups[table->lookup_count++] = lookup;
                 table->lookup_fields |= lookup.filled_fields;
                 for (size_t i = 0; i < l->config->source_count; i++)

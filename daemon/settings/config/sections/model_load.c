@@ -34,7 +34,7 @@ static bool field_read(Loader *l, const Setting *group, FieldId *ret)
 static bool file_load(Loader *l, const Setting *file, Model *ret)
 {
         Text bytes;
-        const int r = loader_read_bytes(l, l->scratch, file->text, MODEL_FILE_BYTES_MAX, &bytes);
+        const int r = loader_read(l, l->scratch, file->text, MODEL_FILE_BYTES_MAX, &bytes);
         const char *error =
                 r < 0 ? file_error_text(l->scratch, r, MODEL_FILE_BYTES_MAX) : model_decode(bytes, l->arena, ret);
         if (error)

@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "config/file_encoding.h"
 #include "config/loader.h"
 #include "files/file.h"
 #include "message/details.h"
@@ -52,8 +53,8 @@ static void template_read(Loader *l, Text folder, Text name, size_t language)
         else if (r < 0)
                 report_error(l->report, file, 0, "could not read the file: %s",
                              file_error_text(l->scratch, r, TEMPLATE_BYTES_MAX));
-        else if (!text_is_utf8(content))
-                report_error(l->report, file, 0, "the file is not valid UTF-8");
+        else if (!loader_decode(l, l->arena, NULL, file, &content))
+                return;
         else if (mustache_compile(l->arena, content, names, WORDING_NAME_COUNT + fields->count, &template, &fault) < 0)
                 report_at(l->report, file, content, fault.offset, fault.message);
         else

@@ -185,7 +185,7 @@ static void row_add(const CsvRow *row, void *userdata)
         }
 }
 
-/* Returns an upper bound for the number of rows, whatever the line ends and the encoding are. */
+/* Returns an upper bound for the number of rows, whatever the line ends are. */
 static size_t rows_max(Text content)
 {
         size_t line_feeds = 0, returns = 0;
@@ -196,9 +196,8 @@ static size_t rows_max(Text content)
         return line_feeds + returns + 1;
 }
 
-Text lookup_rows_read(Loader *l, FieldLookup *lookup, Text bytes)
+Text lookup_rows_read(Loader *l, FieldLookup *lookup, Text content)
 {
-        const Text content = file_decode(l->scratch, lookup->file, bytes, l->report);
         const CsvLayout layout = { .columns = columns_make(lookup, 0, true, l->scratch),
                                    .column_count = lookup->heading_count,
                                    .keeps_misfits = true };

@@ -7,6 +7,7 @@
 #include "calendar/date.h"
 #include "calendar/ics.h"
 #include "config/csv.h"
+#include "config/file_encoding.h"
 #include "config/loader.h"
 #include "files/csv_scan.h"
 #include "files/file.h"
@@ -163,6 +164,9 @@ static void roster_file(Loader *l, const char *key, Text *ret_name, Text *ret_co
         } else if (r < 0) {
                 setting_error(l, setting, "%s: %s could not be read: %s", key, quoted(l, setting->text),
                               file_error_text(l->scratch, r, ROSTER_BYTES_MAX));
+                l->people_are_incomplete = true;
+        } else if (!loader_decode(l, l->arena, key, setting->text, ret_content)) {
+                *ret_content = TEXT_NONE;
                 l->people_are_incomplete = true;
         }
 }

@@ -5,9 +5,9 @@
 #include "calendar/date.h"
 #include "calendar/event_person.h"
 #include "config/csv.h"
+#include "config/file_encoding.h"
 #include "config/leave_calendar.h"
 #include "config/table_copy.h"
-#include "files/encoding.h"
 #include "text/name_index.h"
 
 enum {
@@ -331,27 +331,30 @@ void rota_load(Loader *l, const Setting *file, const Hours *hours, const Unit *u
 {
         plan->rota = file->text;
         const Text copy_name = table_copy_name(file->text, NULL, 0, l->arena);
-        const Text bytes = loader_table_read(l, file, copy_name);
-        if (!bytes.data)
+        const bool is_calendar = text_ends(arena_lower(l->scratch, file->text), TEXT(".ics"));
+        Text content = loader_table_read(l, file, copy_name);
+        if (!content.data)
                 return;
-        loader_table_keep(l, file->text, copy_name, arena_text(l->arena, bytes));
+        const bool is_text = is_calendar ? loader_decode_calendar(l, "duty", file->text, &content)
+                                         : loader_decode(l, l->scratch, "duty", file->text, &content);
+        if (!is_text)
+                return;
+        loader_table_keep(l, file->text, copy_name, arena_text(l->arena, content));
 
         const WallTime first =
                 wall_sub(leave_horizon(l->config, l->now), span_times(SPAN_DAY, 7 * (int64_t)ROTA_WEEKS_COMPARED));
         RotaReader reader = {
                 .l = l,
                 .file = file->text,
-                .content = bytes,
+                .content = content,
                 .hours = hours,
                 .unit = unit,
                 .period = { first, wall_add(l->now, span_times(SPAN_DAY, DAYS_AHEAD)) },
                 .reported_titles = name_index_new(l->scratch),
         };
-        if (text_ends(arena_lower(l->scratch, file->text), TEXT(".ics"))) {
-                reader.content = text_decode_unicode(l->scratch, bytes);
+        if (is_calendar)
                 calendar_read(&reader);
-        } else {
+        else
                 table_read(&reader);
-        }
         entries_keep(&reader, plan);
 }

@@ -37,13 +37,20 @@ Text loader_table_read(Loader *l, const Setting *file, Text copy_name)
         return content;
 }
 
-void loader_table_keep(Loader *l, Text file, Text copy_name, Text content)
+bool loader_copy_add(Loader *l, Text copy_name, Text content)
 {
         if (table_copy_find(l->config->table_copies, copy_name).data)
-                return;
+                return false;
         TableCopy *copy = arena_new_of(l->arena, TableCopy);
         *copy = (TableCopy){ l->config->table_copies, copy_name, content };
         l->config->table_copies = copy;
+        return true;
+}
+
+void loader_table_keep(Loader *l, Text file, Text copy_name, Text content)
+{
+        if (!loader_copy_add(l, copy_name, content))
+                return;
         if (!l->purpose.own)
                 loader_note(l, copy_name, content);
         loader_remember_file(l, file, content);

@@ -7,8 +7,8 @@
 #include <stdlib.h>
 
 #include "base/clock.h"
+#include "base/encoding.h"
 #include "base/notice.h"
-#include "files/encoding.h"
 #include "files/file.h"
 
 enum {
@@ -280,7 +280,7 @@ static const char *password_current(const Pgsql *pg)
                 notice_debug("PostgreSQL: could not read the password file \"%s\": %s", pg->password_file,
                              strerror(-r));
         if (r >= 0 && value.len > 0) {
-                value = arena_text(pg->scratch, text_decode_unicode(pg->scratch, value));
+                value = arena_text(pg->scratch, text_decode_if_marked(pg->scratch, value));
                 value.len = strcspn(value.data, "\r\n");
         }
         return r < 0 || value.len == 0 ? pg->password : arena_text(pg->scratch, value).data;

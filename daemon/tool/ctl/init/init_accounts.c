@@ -35,7 +35,7 @@ static bool accounts_read(InitRun *x)
         Arena *arena = x->q->arena;
         InitAnswers *a = &x->answers;
         const Text path = x->args->accounts;
-        if (!init_table_file_read(x->q, path, &a->accounts))
+        if (!init_table_file_read(x->q, path, x->args->encoding, &a->accounts, &a->account_lookup.encoding))
                 return false;
 
         CLEANUP(report_freep) Report *report = report_new();

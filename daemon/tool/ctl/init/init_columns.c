@@ -239,12 +239,29 @@ static bool region_ask(InitPrompt *p, InitAnswers *a)
         return true;
 }
 
+/* The copy is UTF-8, but the configuration names the encoding, so that the next export can replace the copy. */
+static bool list_file_read(InitRun *x, ListId list, Text path, Text *ret)
+{
+        Arena *arena = x->q->arena;
+        Setting *options = x->answers.table_options;
+        Text encoding = TEXT_NONE;
+        if (!init_table_file_read(x->q, path, x->args->encoding, ret, &encoding))
+                return false;
+        if (!encoding.data)
+                return true;
+        Setting *encodings =
+                setting_child(options, "encodings") ?: setting_add(arena, options, TEXT("encodings"), SETTING_GROUP);
+        setting_add(arena, encodings, text_from(list_name(list)), SETTING_TEXT)->text = encoding;
+        return true;
+}
+
 bool init_columns_ask(InitRun *x)
 {
         Request *q = x->q;
         InitAnswers *a = &x->answers;
-        if (!init_table_file_read(q, x->args->people, &a->people) ||
-            !init_table_file_read(q, x->args->territories, &a->territories))
+        a->encoding = x->args->encoding;
+        if (!list_file_read(x, LIST_PEOPLE, x->args->people, &a->people) ||
+            !list_file_read(x, LIST_TERRITORIES, x->args->territories, &a->territories))
                 return false;
         for (size_t i = 0; i < COUNT_OF(TABLES); i++)
                 list_profile_read(a, TABLES[i], q->arena);

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "base/clock.h"
+#include "base/encoding.h"
 #include "commands/command.h"
 #include "config/syntax.h"
 #include "control/peer.h"
@@ -339,14 +340,16 @@ static Text main_config_text(Arena *arena, const InitAnswers *a)
 /* ---- Writing ---- */
 
 /* Creates the copy of a user's table, unless that table is already in its place. Does nothing if none was given. */
-static bool table_copy_create(FileWriter *w, Text name, Text given, Text copy)
+static bool table_copy_create(FileWriter *w, const InitAnswers *a, Text name, Text given, Text copy)
 {
         Arena *arena = w->q->arena;
         if (!given.data)
                 return true;
         Text present;
         const int r = file_read(arena, arena_join(arena, w->directory, TEXT("/"), name).data,
-                                MAX_OF(given.len, copy.len) + 1, &present);
+                                (MAX_OF(given.len, copy.len) + 1) * sizeof(uint32_t), &present);
+        if (r >= 0)
+                present = text_decode(arena, present, encoding_of_option(a->encoding, arena)).text;
         const bool is_in_place = r >= 0 && (text_equal(present, given) || text_equal(present, copy));
         return is_in_place || file_writer_create(w, name, copy, 0644);
 }
@@ -359,7 +362,7 @@ static bool list_file_create(FileWriter *w, const InitAnswers *a, ListId list)
         if (list == LIST_PEOPLE && !given.data)
                 return file_writer_create(w, name, people_csv_text(arena, a), 0644);
         CLEANUP(report_freep) Report *ignored = report_new();
-        return table_copy_create(w, name, given, init_table_copy(arena, a, list, name, ignored));
+        return table_copy_create(w, a, name, given, init_table_copy(arena, a, list, name, ignored));
 }
 
 void init_table_problems_put(Buffer *b, const Report *report)
@@ -423,7 +426,7 @@ static Config *config_write_and_load(FileWriter *w, const InitAnswers *a, Report
                 return NULL;
         if (!list_file_create(w, a, LIST_PEOPLE) || !list_file_create(w, a, LIST_TERRITORIES))
                 return NULL;
-        if (!table_copy_create(w, TEXT(INIT_ACCOUNTS_FILE), a->accounts, a->accounts_copy))
+        if (!table_copy_create(w, a, TEXT(INIT_ACCOUNTS_FILE), a->accounts, a->accounts_copy))
                 return NULL;
         if (!file_writer_create(w, TEXT(INIT_CERTIFICATE_FILE), a->certificate.chain, 0644))
                 return NULL;

@@ -31,6 +31,7 @@ typedef struct InitAnswers {
         Text rep, manager; /* "Name <address>" */
         bool has_rep;      /* They are the user's answers, and no longer the defaults. */
         Text people, territories; /* the contents of the user's files; absent: not given */
+        Text encoding;            /* The value of --encoding. */
         InitTable tables[LIST_MAX]; /* The columns of those two files. */
         Setting *table_options;     /* The group of the options `columns` and `date_order`; may be NULL. */
         Text possible_leaving_date; /* The heading of a column that nobody could be asked about; may be absent. */

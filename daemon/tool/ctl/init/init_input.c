@@ -144,8 +144,8 @@ static bool sample_records_from_file(SampleReader *x)
 {
         const InitArgs *a = x->prompt->args;
         ResponseFile file = { 0 };
-        const SheetChoice sheet = { a->sheet, a->score };
-        const bool is_read = input_responses_open(x->q, a->sample, sheet, INPUT_READ_AGAIN, &file) &&
+        const InputChoice choice = { a->sheet, a->encoding, a->score };
+        const bool is_read = input_responses_open(x->q, a->sample, choice, INPUT_READ_AGAIN, &file) &&
                              sample_records_from_open_file(x, &file);
         input_file_close(&file);
         return is_read;

@@ -1,5 +1,6 @@
 #include "init_table.h"
 
+#include "base/encoding.h"
 #include "ctl/input_file.h"
 #include "text/sink.h"
 
@@ -7,12 +8,20 @@ enum {
         TABLE_MIB_MAX = 64
 };
 
-bool init_table_file_read(Request *q, Text path, Text *ret)
+/* The table's reader names what is wrong with a binary file. */
+static const char *content_check(ResponseFile *file, Text content)
+{
+        const bool is_binary = memchr(content.data, '\0', content.len) != NULL;
+        const unsigned line = is_binary ? 0 : text_decode(file->arena, content, NULL).invalid_line;
+        return line > 0 ? response_file_encoding_fault(file, line, content, NULL) : NULL;
+}
+
+bool init_table_file_read(Request *q, Text path, Text encoding, Text *ret, Text *ret_encoding)
 {
         ResponseFile file;
         if (!path.data)
                 return true;
-        if (!input_file_open(q, path, TEXT_NONE, INPUT_READ_AGAIN, &file))
+        if (!input_file_open(q, path, (InputChoice){ .encoding = encoding }, INPUT_READ_AGAIN, &file))
                 return false;
         const size_t bytes = MIN_OF((size_t)file.bytes, (size_t)TABLE_MIB_MAX << 20);
         char *data = arena_array(q->arena, char, bytes + 1);
@@ -22,7 +31,9 @@ bool init_table_file_read(Request *q, Text path, Text *ret)
         else if (fseek(file.file, 0, SEEK_SET) < 0 || fread(data, 1, bytes, file.file) < bytes)
                 fault = "it could not be read to the end";
         else
-                *ret = (Text){ data, bytes };
+                fault = content_check(&file, (Text){ data, bytes });
+        *ret = text_without_bom((Text){ data, bytes });
+        *ret_encoding = file.encoding ? encoding : TEXT_NONE;
         input_file_close(&file);
         return input_file_check(q, path, fault);
 }

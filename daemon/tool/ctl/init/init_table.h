@@ -5,8 +5,9 @@
 #include "init_prompt.h"
 #include "setup/column_guess.h"
 
-/* Reads a whole file into *ret, converting a workbook to CSV. Without a path, *ret is unchanged. */
-bool init_table_file_read(Request *q, Text path, Text *ret);
+/* Reads a whole file into *ret, as CSV in UTF-8. *ret_encoding is `encoding` if the file was converted from it, and else
+ * absent. Without a path, both are unchanged. */
+bool init_table_file_read(Request *q, Text path, Text encoding, Text *ret, Text *ret_encoding);
 
 typedef struct InitTable {
         const char *name;     /* As in its flag: "people". */

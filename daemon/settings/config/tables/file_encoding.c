@@ -1,0 +1,62 @@
+#include "config/file_encoding.h"
+
+#include "base/encoding.h"
+#include "calendar/ics.h"
+
+static bool name_check(Loader *l, const Setting *name)
+{
+        if (name->is_bad)
+                return false;
+        if (encoding_of_option(name->text, l->scratch))
+                return true;
+        setting_error(l, name,
+                      "unknown encoding %s; use a name such as \"windows-1252\", \"macintosh\" or \"shift_jis\"",
+                      quoted(l, name->text));
+        return false;
+}
+
+void load_encodings(Loader *l)
+{
+        static const char *const TABLES[] = { "people", "territories", "groups", "absences", "duty", "holidays" };
+        const Setting *encodings = setting_get(l->tree->main, "encodings");
+        for (const Setting *s = encodings ? encodings->first : NULL; s; s = s->next) {
+                if (text_is_one_of(s->name, TABLES))
+                        (void)name_check(l, s);
+                else
+                        setting_error(l, s,
+                                      "encodings: unknown table %s; the tables are people, territories, groups, "
+                                      "absences, duty and holidays, and a lookup has the option encoding",
+                                      quoted(l, s->name));
+        }
+}
+
+/* An edition in the database was accepted when it was stored, and up to 0.8.0 Windows-1252 needed no declaration. */
+static const char *declared_encoding(const Loader *l, const Setting *name)
+{
+        if (name)
+                return encoding_of_option(name->text, l->scratch);
+        return l->purpose.own ? "windows-1252" : NULL;
+}
+
+bool loader_decode(Loader *l, Arena *arena, const char *table, Text file, Text *content)
+{
+        const Setting *name = table ? setting_get(setting_get(l->tree->main, "encodings"), table) : NULL;
+        FileEncoding encoding = { .declared = declared_encoding(l, name) };
+        if (table)
+                encoding.example = arena_textf(l->scratch, "encodings = { %s = \"windows-1252\"; };", table).data;
+        return file_decode(arena, file, encoding, content, l->report);
+}
+
+bool loader_decode_lookup(Loader *l, const Setting *lookup, Text *content)
+{
+        const Setting *name = setting_child(lookup, "encoding");
+        if (name && !name_check(l, name))
+                return false;
+        const FileEncoding encoding = { declared_encoding(l, name), "encoding = \"windows-1252\"; in the lookup" };
+        return file_decode(l->scratch, setting_text(lookup, "file"), encoding, content, l->report);
+}
+
+bool loader_decode_calendar(Loader *l, const char *table, Text file, Text *content)
+{
+        return ics_is_utf8(*content) || loader_decode(l, l->scratch, table, file, content);
+}
