@@ -55,7 +55,7 @@ class Handler(BaseHTTPRequestHandler):
         self.server.requests.append(query | {"time": time.monotonic(), "login": self.headers["Authorization"]})
         page = self.server.page(query)
         status, body, headers = self.server.answer(query, page) or (200, page, {})
-        data = body.encode() if isinstance(body, str) else json.dumps(body).encode()
+        data = body if isinstance(body, bytes) else (body if isinstance(body, str) else json.dumps(body)).encode()
         self.send_response(status)
         for name, value in ({"Content-Length": len(data)} | headers).items():
             self.send_header(name, str(value))
@@ -120,6 +120,16 @@ class Site:
     def output(self, *arguments):
         done = subprocess.run([CTL, "-s", self.daemon.socket, *arguments], capture_output=True, text=True, check=False)
         return " ".join((done.stdout + done.stderr).split())
+
+
+def test_a_page_is_read_in_its_declared_character_set(env: Env):
+    site = Site(env)
+    site.api.answer = lambda _, page: (200, json.dumps(page, ensure_ascii=False).encode("windows-1250"),
+                                       {"Content-Type": "application/json; charset=windows-1250"})
+    site.daemon.start()
+    site.api.add(1, 2, comment="Přijel pozdě")
+    site.await_alerts(1)
+    assert "Přijel pozdě" in site.output("case", "1")
 
 
 def test_each_version_is_produced_once_and_each_response_counts_once(env: Env):
