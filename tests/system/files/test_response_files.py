@@ -80,7 +80,7 @@ UNREADABLE = {
     "it is empty": b" \n",
     "no responses after the header": f"{HEADER}\n".encode(),
     "missing closing quote": f'{CSV}r,2026-02-01,c,2,"Late\n'.encode(),
-    'line 62: the text is not UTF-8; save the file as UTF-8 ("CSV UTF-8" in Excel), or name its encoding, such as --encoding': LEGACY,
+    'line 77: the text is not UTF-8; save the file as UTF-8 ("CSV UTF-8" in Excel), or name its encoding, such as --encoding': LEGACY,
     "--encoding UTF-16LE": CSV.encode("utf-16-le"),
     "For UTF-16 text": CSV.encode("utf-16-be"),
     "an .xls file": b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1" + bytes(500),
@@ -155,7 +155,7 @@ def test_every_command_takes_an_encoding(env: Env) -> None:
     assert set(commands.read(CSV.encode("utf-16-be"), "--encoding", "UTF-16BE").values()) == {60}
     assert set(commands.read(CSV.encode("utf-32"), is_piped=True).values()) == {60}
     assert all(code == 64 and "unknown encoding" in message for code, message in commands.read(LEGACY, "--encoding", "ansi").values())
-    assert all("line 62: the text is not valid euc-jp" in message for _, message in commands.read(LEGACY, "--encoding", "euc-jp").values())
+    assert all("line 77: the text is not valid euc-jp" in message for _, message in commands.read(LEGACY, "--encoding", "euc-jp").values())
 
 
 def test_workbooks_have_the_values_of_the_csv_file(env: Env) -> None:

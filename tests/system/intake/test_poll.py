@@ -129,7 +129,7 @@ def test_a_page_is_read_in_its_declared_character_set(env: Env):
     site.daemon.start()
     site.api.add(1, 2, comment="Přijel pozdě")
     site.await_alerts(1)
-    assert "Přijel pozdě" in site.output("case", "1")
+    assert [json.loads(record["payload"])["comment"] for record in site.kafka.read(site.topic)] == ["Přijel pozdě"]
 
 
 def test_each_version_is_produced_once_and_each_response_counts_once(env: Env):
