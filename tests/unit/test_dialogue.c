@@ -54,7 +54,7 @@ static void one_mail_takes_four_steps(void **state UNUSED)
         assert_false(dialogue_hear(&d, TEXT("250-2.0.0 a long\r\n250 2.0.0 queued as 4711\r\n")));
         assert_int_equal(d.state, DIALOGUE_ACCEPTED);
         assert_int_equal(d.status, 250);
-        assert_true(text_is(dialogue_line(&d), "250 2.0.0 queued as 4711"));
+        assert_true(text_is(dialogue_line(&d), "250 2.0.0 a long queued as 4711"));
 }
 
 static void replies_may_come_in_any_pieces(void **state UNUSED)
@@ -86,7 +86,7 @@ static void a_refusal_ends_it_at_any_step(void **state UNUSED)
                 assert_int_equal(d.state, DIALOGUE_REFUSED);
                 assert_int_equal(d.status, 550);
                 assert_int_equal(d.steps, i);
-                assert_true(text_is(dialogue_line(&d), "550 5.1.1 such user"));
+                assert_true(text_is(dialogue_line(&d), "550 5.1.1 no such user"));
                 assert_true(text_is_empty(d.say));
         }
 }
@@ -130,8 +130,37 @@ static void of_a_long_line_the_beginning_is_kept(void **state UNUSED)
         assert_true(dialogue_hear(&d, TEXT("\r\n")));
         assert_int_equal(dialogue_line(&d).len, DIALOGUE_LINE_BYTES);
         assert_true(dialogue_hear(&d, TEXT("250 fine\r\n")));
-        assert_true(text_is(dialogue_line(&d), "250 fine"));
+        assert_true(text_ends(dialogue_line(&d), TEXT(" fine")));
         assert_int_equal(d.state, DIALOGUE_RCPT);
+}
+
+static void the_lines_of_a_reply_are_joined(void **state UNUSED)
+{
+        static const char *const rows[][2] = {
+                { "550-Mail relay\r\n550 denied\r\n", "550 Mail relay denied" },
+                { "550-5.7.0 Mail relay \r\n550-5.7.0\r\n550 5.7.0  denied\r\n", "550 5.7.0 Mail relay denied" },
+                { "550-\r\n550-5.7.1 no\r\n550\r\n", "550 5.7.1 no" },
+                { "550-Sorry\r\n550 5.1.1 unknown\r\n", "550 Sorry 5.1.1 unknown" },
+                { "550-5.1.1 a\r\n550 5.1.10 b\r\n", "550 5.1.1 a 5.1.10 b" },
+                { "250-one\r\n250 two\r\n550 no\r\n", "550 no" },
+        };
+        for (size_t i = 0; i < COUNT_OF(rows); i++) {
+                Dialogue d = begin("x\r\n");
+                assert_false(dialogue_hear(&d, text_from(rows[i][0])));
+                assert_string_equal(arena_text(arena, dialogue_line(&d)).data, rows[i][1]);
+        }
+}
+
+static void of_a_long_reply_the_beginning_is_kept(void **state UNUSED)
+{
+        Dialogue d = begin("x\r\n");
+        assert_true(dialogue_hear(&d, TEXT("550-the reason\r\n")));
+        for (int i = 0; i < 1000; i++)
+                assert_true(dialogue_hear(&d, TEXT("550-more help\r\n")));
+        assert_false(dialogue_hear(&d, TEXT("550 end\r\n")));
+        assert_int_equal(d.state, DIALOGUE_REFUSED);
+        assert_int_equal(dialogue_line(&d).len, SMTP_REPLY_BYTES);
+        assert_true(text_starts(dialogue_line(&d), TEXT("550 the reason more help")));
 }
 
 int main(void)
@@ -145,6 +174,8 @@ int main(void)
                 TEST(what_is_no_reply_or_a_wrong_one_is_garbage),
                 TEST(a_reply_without_end_is_left),
                 TEST(of_a_long_line_the_beginning_is_kept),
+                TEST(the_lines_of_a_reply_are_joined),
+                TEST(of_a_long_reply_the_beginning_is_kept),
         };
         return cmocka_run_group_tests_name("dialogue", tests, NULL, NULL);
 }

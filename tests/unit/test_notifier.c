@@ -983,6 +983,9 @@ static void each_refusal_of_a_mail_server_has_its_meaning(void **state)
                 { "EHLO", "502 5.5.1 an old server\r\n", FATE_ACCEPTED, 250, "SMTP 250 2.0.0" },
                 { "", "554 no service here\r\n", FATE_TEMPORARY, 554,
                   "554 no service here; check user, password and tls of channel \"mail\"" },
+                { "", "554-no service\r\n554 for you\r\n", FATE_TEMPORARY, 554,
+                  "554 no service for you; check user, password and tls of channel \"mail\"" },
+                { "RCPT", "550-Sorry\r\n550 5.1.1 unknown\r\n", FATE_GONE, 550, "SMTP 550 5.1.1: no such mailbox" },
                 { "", "421 too many connections\r\n", FATE_TEMPORARY, 421, "SMTP 421" },
         };
         Bench *b = *state;

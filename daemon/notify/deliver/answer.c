@@ -438,8 +438,9 @@ static const char *mail_words(Text line, Text *ret_code)
         bool is_code =
                 code.len >= 5 && code.len <= 8 && strspn(code.data, "0123456789.") >= code.len && code.data[1] == '.';
         if (!is_code) {
-                *ret_code = TEXT_NONE;
-                return "";
+                *ret_code = code = mail_status_find(line); /* A later line may have it. */
+                if (!code.data)
+                        return "";
         }
         for (size_t i = 0; i < COUNT_OF(WORDS); i++)
                 if (text_is(text_from_offset(code, 2), WORDS[i].code))
@@ -466,7 +467,7 @@ static Text mail_judge(const Reply *a, const Channel *channel, Arena *arena, Fat
                 return arena_textf(arena, TEXT_F "; check user, password and tls of channel \"" TEXT_F "\"",
                                    TEXT_ARG(line), TEXT_ARG(channel->name));
         }
-        const char *words = mail_words(line, &code);
+        const char *words = mail_words(arena_join(arena, a->line), &code);
         if (result->kind != FATE_ACCEPTED)
                 scope_apply(refusal_of_smtp(a, code, arena), result);
         if (result->kind != FATE_ACCEPTED && !result->is_of_target)

@@ -49,6 +49,7 @@ static void dialogue_take_line(Dialogue *d, Text line)
 {
         int status = status_of(line);
         d->status = status > 0 ? status : d->status;
+        smtp_reply_add_line(&d->reply, line);
         if (status > 0 && line.len > 3 && line.data[3] == '-')
                 return;
         if (status / 100 == (d->state == DIALOGUE_DATA ? 3 : 2))
@@ -71,7 +72,7 @@ static size_t line_hear(Dialogue *d, Text bytes)
         if (!end)
                 return taken;
         d->line_kept -= d->line_kept > 0 && d->line[d->line_kept - 1] == '\r';
-        dialogue_take_line(d, dialogue_line(d));
+        dialogue_take_line(d, (Text){ d->line, d->line_kept });
         return taken + 1;
 }
 

@@ -17,7 +17,7 @@ static const char AUTHENTICATION_WORDS[] = " spf|(spf|dkim|dmarc|unauthenticated
 static const char SENDER_WORDS[] =
         "relay access denied|relaying denied|relay not permitted|unable to relay|not permitted to relay|blacklist|"
         "blocklist|block list|blocked using|spamhaus|reputation|client host rejected|reverse dns|ptr record|"
-        "rcpthosts";
+        "rcpthosts|relay denied|credentials for relay";
 static const char NO_MAILBOX_WORDS[] =
         "no such user|no such mailbox|no such recipient|no such address|user unknown|unknown user|unknown recipient|"
         "recipient unknown|user not found|recipient not found|address not found|mailbox not found|no mailbox here|"

@@ -29,8 +29,7 @@ typedef struct SmtpSession {
         sd_event_source *timer;
         bool is_logged_in;
         int mails;
-        char line[DIALOGUE_LINE_BYTES]; /* the last reply while connecting */
-        size_t line_bytes;
+        SmtpReply reply; /* the last one while connecting */
 
         Exchange *exchange; /* the mail being sent; NULL while idle, when the members below are unused */
         const Channel *channel;
@@ -204,8 +203,7 @@ static size_t on_reply_line(char *bytes, size_t one UNUSED, size_t count, void *
         SmtpSession *s = userdata;
         Text line = text_trim((Text){ bytes, count });
         s->is_logged_in |= text_starts(line, TEXT("235"));
-        s->line_bytes = MIN_OF(line.len, sizeof(s->line));
-        memcpy(s->line, line.data, s->line_bytes);
+        smtp_reply_add_line(&s->reply, line);
         return count;
 }
 
@@ -215,7 +213,7 @@ static Reply connect_failure_reply(const SmtpSession *s, CURLcode code)
         Reply reply = easy_failure_reply(&s->easy, code, s->exchange->arena);
         if (reply.fault == FAULT_PROXY)
                 return reply;
-        reply.line = (Text){ s->line, s->line_bytes };
+        reply.line = smtp_reply_text(&s->reply);
         if (curl_easy_getinfo(s->easy.handle, CURLINFO_RESPONSE_CODE, &status) != CURLE_OK || status < 400)
                 return reply;
         reply.status = (int)status;

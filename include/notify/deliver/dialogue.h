@@ -8,6 +8,7 @@
 
 #include "base/arena.h"
 #include "base/buffer.h"
+#include "deliver/smtp_reply.h"
 
 typedef enum DialogueState {
         DIALOGUE_MAIL,
@@ -15,12 +16,12 @@ typedef enum DialogueState {
         DIALOGUE_DATA,
         DIALOGUE_END, /* the message was said, the answer decides */
         DIALOGUE_ACCEPTED,
-        DIALOGUE_REFUSED, /* see status and line; the session must not be used any more */
+        DIALOGUE_REFUSED, /* see status and reply; the session must not be used any more */
         DIALOGUE_GARBAGE, /* what came is no SMTP */
 } DialogueState;
 
 enum {
-        DIALOGUE_LINE_BYTES = 256,
+        DIALOGUE_LINE_BYTES = 512,
         DIALOGUE_HEARD_BYTES_MAX = 64 * 1024
 };
 
@@ -34,6 +35,7 @@ typedef struct Dialogue {
         bool is_line_whole;
         size_t line_kept;
         char line[DIALOGUE_LINE_BYTES]; /* the beginning of what is coming in, or of the last one */
+        SmtpReply reply;
 } Dialogue;
 
 /* from, to: checked addresses. message: lines ended by CR LF. */
@@ -47,8 +49,8 @@ static inline bool dialogue_is_over(const Dialogue *d)
         return d->state >= DIALOGUE_ACCEPTED;
 }
 
-/* The last line that came, as it came. */
+/* Returns the last reply, joined into one line. */
 static inline Text dialogue_line(const Dialogue *d)
 {
-        return (Text){ d->line, d->line_kept };
+        return smtp_reply_text(&d->reply);
 }

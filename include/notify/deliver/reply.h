@@ -31,7 +31,7 @@ typedef struct Reply {
         bool is_of_recipient; /* SMTP: this is the reply to RCPT TO, or a fault occurred at or after that command */
         bool is_of_content;   /* SMTP: this is the reply to the end of the message's data */
         Text body;            /* HTTP: may be truncated */
-        Text line;            /* SMTP: the last reply line */
+        Text line;            /* SMTP: the last reply, joined into one line */
         Text retry_after;     /* HTTP: the header's value */
         Text reason;          /* a description of the fault */
         Span took;
