@@ -162,8 +162,8 @@ static void each_reply_of_a_mail_server_says_when_to_come_back(void **state UNUS
                 { "550 5.1.10 the domain does not accept email (null MX)", FATE_GONE, false, 0 },
                 { "551 5.1.6 user has moved", FATE_GONE, false, 0 },
                 { "550 5.1.8 bad sender", FATE_TEMPORARY, true, 0 },
-                { "550 5.7.1 not wanted here", FATE_PERMANENT, false, 0 },
-                { "550 no such user", FATE_PERMANENT, false, 0 },
+                { "550 5.7.1 not wanted here", FATE_TEMPORARY, false, 0 },
+                { "550 no such user", FATE_TEMPORARY, false, 0 }, /* not at RCPT, so perhaps our own */
                 { "552 5.2.2 mailbox full", FATE_PERMANENT, false, 0 },
                 { "552 5.3.4 message too big", FATE_PERMANENT, false, 0 },
                 { "554 5.7.1 looks like spam", FATE_PERMANENT, false, 0 },
@@ -372,6 +372,98 @@ static void a_refusal_of_the_recipient_says_who_is_at_fault(void **state UNUSED)
         }
 }
 
+typedef struct RefusalRow {
+        DialogueState stage;
+        const char *line;
+        const char *for_staff;
+        Blame for_customer;
+} RefusalRow;
+
+static const RefusalRow REFUSALS[] = {
+        { DIALOGUE_MAIL, "550 5.7.0 Mail relay denied [192.0.2.7]", "retried", BLAME_SENDER },
+        { DIALOGUE_MAIL, "550 5.1.1 <loop@example.com>... User unknown", "retried", BLAME_SENDER },
+        { DIALOGUE_MAIL, "552 5.2.2 mailbox full", "retried", BLAME_SENDER },
+        { DIALOGUE_MAIL, "550 5.7.1 You have sent spam", "retried", BLAME_SENDER },
+        { DIALOGUE_RCPT, "550 5.7.1 Invalid credentials for relay [192.0.2.7]", "retried", BLAME_SENDER },
+        { DIALOGUE_RCPT, "504 5.5.2 <vm1>: Helo command rejected: need fully-qualified hostname", "retried", BLAME_SENDER },
+        { DIALOGUE_RCPT, "550 Access denied - Invalid HELO name (See RFC2821 4.1.1.1)", "retried", BLAME_SENDER },
+        { DIALOGUE_RCPT, "550 Verification failed for <loop@example.com> Unrouteable address Sender verify failed", "retried", BLAME_SENDER },
+        { DIALOGUE_RCPT, "554 5.7.1 <a@example.org>: Recipient address rejected: Access denied", "retried", BLAME_MAILBOX },
+        { DIALOGUE_RCPT, "550 Administrative prohibition", "retried", BLAME_MAILBOX },
+        { DIALOGUE_RCPT, "550 5.7.1 Your account is disabled", "retried", BLAME_MAILBOX },
+        { DIALOGUE_RCPT, "550 5.7.1 Ask Michelotti <helo@example.org>", "retried", BLAME_MAILBOX },
+        { DIALOGUE_RCPT, "550 5.1.1 <a@example.org>: User unknown in relay recipient table", "gone", BLAME_ADDRESS },
+        { DIALOGUE_RCPT, "550 Unrouteable address", "gone", BLAME_ADDRESS },
+        { DIALOGUE_RCPT, "550 5.7.1 No such user!", "final", BLAME_MAILBOX },
+        { DIALOGUE_RCPT, "552 5.2.2 The account is out of storage space", "final", BLAME_MAILBOX },
+        { DIALOGUE_RCPT, "552 Exceeded storage allocation", "final", BLAME_MAILBOX },
+        { DIALOGUE_DATA, "554 5.7.1 <DATA>: Data command rejected: Access denied", "retried", BLAME_SENDER },
+        { DIALOGUE_END, "554 Message rejected: Email address is not verified.", "retried", BLAME_SENDER },
+        { DIALOGUE_END, "554 Access denied: User arn:aws:iam::1:user/a is not authorized to perform ses:SendRawEmail", "retried", BLAME_SENDER },
+        { DIALOGUE_END, "550 The from address does not match a verified Sender Identity.", "retried", BLAME_SENDER },
+        { DIALOGUE_END, "550 5.7.26 Unauthenticated email is not accepted", "retried", BLAME_AUTHENTICATION },
+        { DIALOGUE_END, "550 5.7.1 Command rejected", "shortened, retried", BLAME_SENDER },
+        { DIALOGUE_END, "554 5.7.1 Blocked using dbl.spamhaus.org", "shortened, retried", BLAME_SENDER },
+        { DIALOGUE_END, "550 5.7.28 Unusual rate of unsolicited mail from your IP address", "shortened, retried", BLAME_SENDER },
+        { DIALOGUE_END, "554 5.7.1 Spam message rejected", "shortened, final", BLAME_SENDER },
+        { DIALOGUE_END, "554 5.6.0 Abgelehnt", "shortened, final", BLAME_SENDER },
+        { DIALOGUE_END, "552 Message is too long.", "shortened, final", BLAME_SENDER },
+};
+
+static Fate refusal_judge(const RefusalRow *row, bool is_for_customer)
+{
+        DeliverySample *s = delivery_sample(arena, &EMAIL_DRIVER);
+        Channel channel = s->channel;
+        channel.original = is_for_customer ? &s->channel : NULL;
+        const Reply reply = { .status = atoi(row->line),
+                              .was_greeted = true,
+                              .line = text_from(row->line),
+                              .is_of_sender = row->stage == DIALOGUE_MAIL,
+                              .is_of_recipient = row->stage == DIALOGUE_RCPT,
+                              .is_of_content = row->stage == DIALOGUE_END };
+        Fate fate;
+        answer_judge(&reply, &channel, SAMPLE_NOW, arena, &fate);
+        return fate;
+}
+
+static void mail_to_staff_is_retried_unless_the_address_or_the_content_is_blamed(void **state UNUSED)
+{
+        for (const RefusalRow *row = REFUSALS; row < REFUSALS + COUNT_OF(REFUSALS); row++) {
+                const Fate fate = refusal_judge(row, false);
+                const char *end = fate.kind == FATE_GONE ? "gone" : fate.kind == FATE_PERMANENT ? "final" : "retried";
+                const Text got = arena_textf(arena, "%s%s", fate.is_of_content ? "shortened, " : "", end);
+                if (!text_is(got, row->for_staff))
+                        fail_msg("%s: %s", row->line, got.data);
+                assert_int_equal(fate.is_rejection, fate.kind == FATE_TEMPORARY);
+                assert_false(fate.is_blocking || fate.is_of_target || fate.is_of_host);
+        }
+}
+
+static void a_refused_mail_to_a_customer_is_not_retried(void **state UNUSED)
+{
+        for (const RefusalRow *row = REFUSALS; row < REFUSALS + COUNT_OF(REFUSALS); row++) {
+                const Fate fate = refusal_judge(row, true);
+                if (fate.blame != row->for_customer)
+                        fail_msg("%s: blame %d", row->line, (int)fate.blame);
+                assert_int_equal(fate.kind, fate.blame == BLAME_ADDRESS ? FATE_GONE : FATE_PERMANENT);
+        }
+}
+
+static void a_refused_ehlo_name_comes_with_advice(void **state UNUSED)
+{
+        const Reply replies[] = {
+                { .status = 504, .line = TEXT("504 5.5.2 <vm1>: Helo command rejected"), .was_greeted = true, .is_of_recipient = true },
+                { .status = 450, .line = TEXT("450 4.7.1 <vm1>: Helo command rejected"), .was_greeted = true, .is_of_recipient = true },
+                { .status = 501, .line = TEXT("501 5.5.4 Invalid HELO/EHLO argument") },
+        };
+        for (size_t i = 0; i < COUNT_OF(replies); i++) {
+                const Fate fate = judge(&EMAIL_DRIVER, &replies[i]);
+                assert_int_equal(fate.kind, FATE_TEMPORARY);
+                assert_non_null(strstr(fate.detail, "; set ehlo of channel"));
+                assert_true(!fate.said[0] || strstr(fate.said, "; set ehlo of channel"));
+        }
+}
+
 static void only_the_senders_full_mailbox_blocks_the_channel(void **state UNUSED)
 {
         Reply reply = { .status = 554, .was_greeted = true, .line = TEXT("554 5.2.2 mailbox full") };
@@ -395,6 +487,9 @@ int main(void)
                 TEST(no_secret_of_a_channel_is_shown),
                 TEST(an_error_response_is_classified_and_quoted),
                 TEST(a_refusal_of_the_recipient_says_who_is_at_fault),
+                TEST(mail_to_staff_is_retried_unless_the_address_or_the_content_is_blamed),
+                TEST(a_refused_mail_to_a_customer_is_not_retried),
+                TEST(a_refused_ehlo_name_comes_with_advice),
                 TEST(only_the_senders_full_mailbox_blocks_the_channel),
                 TEST(a_code_without_a_line_is_still_told),
                 TEST(only_what_is_no_answer_speaks_of_the_host),

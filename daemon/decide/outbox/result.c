@@ -405,6 +405,15 @@ static int retry_without_customer_words(Txn *tx, Delivery *row)
         return store_delivery_save(tx->store, row);
 }
 
+/* The server refuses the sender, so the customer's words are restored. If the next channel took over at the first
+ * refusal, the retry would not report this one. */
+static int retry_with_customer_words(Txn *tx, Delivery *row, const Channel *channel)
+{
+        row->obstacle = OBSTACLE_NONE;
+        const int r = row->fell_over ? failure_report(tx, row, row->fate.is_of_target) : 0;
+        return r < 0 ? r : temporary_failure_record(tx, row, channel, false);
+}
+
 static int failed_attempt_record(Txn *tx, Delivery *row, const Delivery *sent)
 {
         const Channel *channel = sent->about->channel;
@@ -414,6 +423,8 @@ static int failed_attempt_record(Txn *tx, Delivery *row, const Delivery *sent)
                 return r;
         if (!has_ended && rejected_words_may_be_cause(sent))
                 return retry_without_customer_words(tx, row);
+        if (!has_ended && row->obstacle == OBSTACLE_CONTENT && row->fate.is_rejection)
+                return retry_with_customer_words(tx, row, channel);
         if (is_for_customer(row->message) && row->fate.blame != BLAME_UNKNOWN)
                 return customer_refusal_retry_or_bounce(tx, row, channel, has_ended);
         if (customer_may_have_message_twice(row))

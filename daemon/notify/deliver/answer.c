@@ -380,6 +380,8 @@ static void mail_blame_apply(const Reply *a, Text code, Arena *arena, Fate *resu
         if (blame == BLAME_ADDRESS && a->status == 554 &&
             !a->is_of_recipient) /* the transaction has failed as a whole */
                 blame = BLAME_MAILBOX;
+        if (a->is_of_sender && !blame_is_ours(blame)) /* The server does not know the recipient yet. */
+                blame = BLAME_SENDER;
         if (result->kind == FATE_PERMANENT) {
                 result->blame = blame;
                 result->kind = blame == BLAME_ADDRESS ? FATE_GONE : FATE_PERMANENT;
@@ -449,21 +451,37 @@ static const char *mail_words(Text line, Text *ret_code)
         return class < COUNT_OF(CLASSES) ? CLASSES[class] : "";
 }
 
-/* A refusal such as "relay access denied" comes from the server's settings, and ends when they are corrected. Only a
- * reply to RCPT counts, because elsewhere the sender is also blamed for what is not understood. For mail to customers,
- * outbox/customer_health.h reports it. */
-static bool refuses_sender_for_staff(const Reply *a, const Channel *channel, const Fate *result)
+/* A 5xx that blames neither the recipient nor the content comes from the server's settings, and ends when they are
+ * corrected. An unclear reply to the data may also be a filter's: see outbox/rejected_words.h. */
+static void staff_refusal_apply(const Reply *a, Text code, Arena *arena, Fate *result)
 {
-        return blame_is_ours(result->blame) && a->is_of_recipient && !channel->original;
+        const MailCause cause = mail_cause(a, code, arena);
+        result->is_of_content = a->is_of_content && (cause == MAIL_CAUSE_CONTENT || cause == MAIL_CAUSE_UNCLEAR);
+        if (cause == MAIL_CAUSE_SENDER || cause == MAIL_CAUSE_UNCLEAR) {
+                result->kind = FATE_TEMPORARY;
+                result->is_rejection = true;
+        }
+}
+
+/* Returns what to append to a refusal of the EHLO name, and "" for any other reply. */
+static Text ehlo_advice(const Reply *a, const Channel *channel, Arena *arena)
+{
+        if (a->status < 400 || !mail_mentions_ehlo(a->line, arena))
+                return TEXT("");
+        return arena_textf(arena, "; set ehlo of channel \"" TEXT_F "\" to a full host name that the server accepts",
+                           TEXT_ARG(channel->name));
 }
 
 static Text mail_judge(const Reply *a, const Channel *channel, Arena *arena, Fate *result)
 {
         Text line = outside(channel, arena, a->line), code;
+        const Text advice = ehlo_advice(a, channel, arena);
         result->is_of_target = a->status == 421 || is_about_us(a);
         result->kind = a->status / 100 == 2 ? FATE_ACCEPTED : a->status < 500 ? FATE_TEMPORARY : FATE_PERMANENT;
         if (a->status >= 500 && is_about_us(a)) {
                 scope_apply(REFUSAL_ACCOUNT, result);
+                if (advice.len > 0 && !a->was_greeted)
+                        return arena_join(arena, line, advice);
                 return arena_textf(arena, TEXT_F "; check user, password and tls of channel \"" TEXT_F "\"",
                                    TEXT_ARG(line), TEXT_ARG(channel->name));
         }
@@ -472,15 +490,13 @@ static Text mail_judge(const Reply *a, const Channel *channel, Arena *arena, Fat
                 scope_apply(refusal_of_smtp(a, code, arena), result);
         if (result->kind != FATE_ACCEPTED && !result->is_of_target)
                 mail_blame_apply(a, code, arena, result);
-        result->is_of_content = result->kind == FATE_PERMANENT && a->is_of_content;
-        if (result->kind == FATE_PERMANENT && refuses_sender_for_staff(a, channel, result)) {
-                result->kind = FATE_TEMPORARY;
-                result->is_rejection = true;
-        }
-        words_keep(result->said, line);
-        return arena_textf(arena, "SMTP %d%s" TEXT_F "%s%s%s", a->status, code.len > 0 ? " " : "", TEXT_ARG(code),
+        /* Mail to customers is not retried; outbox/customer_health.h reports its refusals. */
+        if (result->kind == FATE_PERMANENT && !channel->original)
+                staff_refusal_apply(a, code, arena, result);
+        words_keep(result->said, arena_join(arena, line, advice));
+        return arena_textf(arena, "SMTP %d%s" TEXT_F "%s%s%s" TEXT_F, a->status, code.len > 0 ? " " : "", TEXT_ARG(code),
                            words[0] ? ": " : "", words,
-                           result->blame == BLAME_AUTHENTICATION ? blame_advice(result->blame) : "");
+                           result->blame == BLAME_AUTHENTICATION ? blame_advice(result->blame) : "", TEXT_ARG(advice));
 }
 
 /* 500 is what one address of it does with our message. */

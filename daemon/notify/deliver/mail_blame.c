@@ -23,6 +23,13 @@ static const char NO_MAILBOX_WORDS[] =
         "recipient unknown|user not found|recipient not found|address not found|mailbox not found|no mailbox here|"
         "does not exist|doesn't exist|unrouteable address|invalid recipient|mailbox unavailable|disabled|inactive";
 static const char PASSING_WORDS[] = "quota|is full|spam|policy";
+static const char CONTENT_WORDS[] = "content|spam|unsolicited|virus|malware|phishing|too large|too big|too long";
+/* These only hint at the sender. They suffice to try again, but not to blame our sender for a customer's bounce. */
+static const char ACCOUNT_WORDS[] = "sender|sending|from address|verified|not authorized to|account";
+
+enum {
+        SMTP_TOO_LARGE = 552 /* the message is, or the mailbox has no room for it */
+};
 
 Text mail_status_find(Text text)
 {
@@ -60,12 +67,32 @@ static bool words_mean_unknown_address(Text status, Text words)
         return marker_occurs(words, NO_MAILBOX_WORDS) && !marker_occurs(words, PASSING_WORDS);
 }
 
-Blame mail_blame(Text status, Text explanation, bool is_of_recipient, Arena *arena)
+bool mail_mentions_ehlo(Text explanation, Arena *arena)
 {
-        const Text words = words_without_addresses(explanation, arena), quoted = mail_status_find(words);
+        const Text words = words_without_addresses(explanation, arena);
+        for (size_t begin = 0, end = 0; begin < words.len; begin = ++end) {
+                while (end < words.len && char_is_letter(words.data[end]))
+                        end++;
+                const Text word = { words.data + begin, end - begin };
+                if (text_is_in_any_case(word, "helo") || text_is_in_any_case(word, "ehlo"))
+                        return true;
+        }
+        return false;
+}
+
+/* Returns an enhanced status code without its class: "1.1" for "5.1.1". */
+static Text status_subject(Text status)
+{
+        return status.len > 2 ? text_from_offset(status, 2) : TEXT_NONE;
+}
+
+/* Returns BLAME_UNKNOWN if neither the code nor the words say who is at fault. */
+static Blame stated_blame(Text status, Text words, bool is_of_recipient, Arena *arena)
+{
+        const Text quoted = mail_status_find(words);
         if (text_is_one_of(status, VAGUE) && quoted.data)
                 status = quoted;
-        const Text subject = status.len > 2 ? text_from_offset(status, 2) : TEXT_NONE;
+        const Text subject = status_subject(status);
         const bool is_vague = text_is_one_of(status, VAGUE),
                    words_decide = is_vague || text_starts(subject, TEXT("7."));
 
@@ -77,5 +104,60 @@ Blame mail_blame(Text status, Text explanation, bool is_of_recipient, Arena *are
         if (text_is_one_of(status, NO_ADDRESS) ||
             (is_of_recipient && is_vague && words_mean_unknown_address(status, words)))
                 return BLAME_ADDRESS;
-        return is_of_recipient || text_starts(subject, TEXT("2.")) ? BLAME_MAILBOX : BLAME_SENDER;
+        if (text_starts(subject, TEXT("2.")))
+                return BLAME_MAILBOX;
+        return mail_mentions_ehlo(words, arena) ? BLAME_SENDER : BLAME_UNKNOWN;
+}
+
+Blame mail_blame(Text status, Text explanation, bool is_of_recipient, Arena *arena)
+{
+        const Blame stated = stated_blame(status, words_without_addresses(explanation, arena), is_of_recipient, arena);
+        if (stated != BLAME_UNKNOWN)
+                return stated;
+        return is_of_recipient ? BLAME_MAILBOX : BLAME_SENDER;
+}
+
+static MailCause recipient_refusal_cause(const Reply *reply, Text status, Text words, Arena *arena)
+{
+        const Blame stated = stated_blame(status, words, true, arena);
+        if (stated != BLAME_UNKNOWN)
+                return blame_is_ours(stated) ? MAIL_CAUSE_SENDER : MAIL_CAUSE_RECIPIENT;
+        if (marker_occurs(words, ACCOUNT_WORDS))
+                return MAIL_CAUSE_SENDER;
+        if (reply->status == SMTP_TOO_LARGE || words_mean_unknown_address(status, words))
+                return MAIL_CAUSE_RECIPIENT;
+        return MAIL_CAUSE_UNCLEAR;
+}
+
+static bool reply_names_content(const Reply *reply, Text status, Text words)
+{
+        const Text subject = status_subject(status);
+        if (text_starts(subject, TEXT("6.")) || text_is(subject, "3.4") || text_is(subject, "2.3"))
+                return true;
+        return reply->status == SMTP_TOO_LARGE || marker_occurs(words, CONTENT_WORDS);
+}
+
+/* A blocklist that is named here is unclear: it may list our IP address, or a link in the message. */
+static MailCause message_refusal_cause(const Reply *reply, Text status, Text words, Arena *arena)
+{
+        const Blame stated = stated_blame(status, words, false, arena);
+        const bool names_sender = stated == BLAME_AUTHENTICATION || marker_occurs(words, ACCOUNT_WORDS) ||
+                                  text_is_one_of(status_subject(status), SENDER_REFUSED);
+        if (stated == BLAME_ADDRESS)
+                return MAIL_CAUSE_RECIPIENT;
+        if (reply_names_content(reply, status, words))
+                return names_sender || stated == BLAME_SENDER ? MAIL_CAUSE_UNCLEAR : MAIL_CAUSE_CONTENT;
+        if (stated == BLAME_MAILBOX)
+                return MAIL_CAUSE_RECIPIENT;
+        return names_sender ? MAIL_CAUSE_SENDER : MAIL_CAUSE_UNCLEAR;
+}
+
+MailCause mail_cause(const Reply *reply, Text status, Arena *arena)
+{
+        if (reply->is_of_sender)
+                return MAIL_CAUSE_SENDER;
+
+        const Text words = words_without_addresses(reply->line, arena);
+        return reply->is_of_recipient ? recipient_refusal_cause(reply, status, words, arena)
+                                      : message_refusal_cause(reply, status, words, arena);
 }

@@ -161,6 +161,7 @@ static void session_continue(SmtpSession *s)
         } else {
                 session_finish_exchange(s, (Reply){ .status = d->status,
                                                     .line = dialogue_line(d),
+                                                    .is_of_sender = d->steps == DIALOGUE_MAIL,
                                                     .is_of_recipient = d->steps == DIALOGUE_RCPT,
                                                     .is_of_content = d->steps == DIALOGUE_END });
         }

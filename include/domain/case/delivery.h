@@ -90,7 +90,7 @@ typedef struct Fate {
         bool is_blocking;  /* temporary, but a credential or quota blocks the whole channel: fall back without waiting */
         bool is_ambiguous; /* the receiver was reached, and may be failing only for this recipient or message */
         bool is_rejection; /* temporary, but possibly final, as HTTP 404: fall back without waiting, and retry soon */
-        bool is_of_content; /* permanent: a mail server has rejected the message after reading it */
+        bool is_of_content; /* a mail server has rejected the message after reading it, perhaps for its text */
         bool has_timed_out; /* The request was sent, but its reply did not come within the timeout. */
         bool is_page;      /* accepted, but with an HTML page, as from a sign-in proxy */
         Blame blame;

@@ -28,6 +28,7 @@ typedef struct Reply {
         bool was_logged_in;   /* SMTP: the server accepted AUTH */
         bool was_sent;        /* the whole request went out: after a fault, it was possibly delivered */
         bool was_repeated;    /* resent on a new connection because a reused one closed without a response */
+        bool is_of_sender;    /* SMTP: this is the reply to MAIL FROM */
         bool is_of_recipient; /* SMTP: this is the reply to RCPT TO, or a fault occurred at or after that command */
         bool is_of_content;   /* SMTP: this is the reply to the end of the message's data */
         Text body;            /* HTTP: may be truncated */

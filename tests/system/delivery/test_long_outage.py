@@ -151,7 +151,7 @@ def test_a_channel_that_states_give_up_sends_nothing_again(env: Env):
 
 def test_retry_failed_sends_only_the_latest_of_several_reminders(env: Env):
     company = Company(env)
-    company.receivers.smtp("RCPT", {"match": "ben", "reply": "550 5.7.1 Not for you"})
+    company.receivers.smtp("RCPT", {"match": "ben", "reply": "552 5.2.2 Mailbox full"})
     company.complain(1, "during")
     for count, hours in enumerate((5, 20, 0), 1):
         company.await_deliveries(count, recipient="ben", state="failed")
@@ -162,7 +162,7 @@ def test_retry_failed_sends_only_the_latest_of_several_reminders(env: Env):
 
 def test_retry_failed_ends_the_problem_that_advises_it(env: Env):
     company = Company(env, give_up="1 hour")
-    company.receivers.smtp("RCPT", {"match": "ben", "reply": "550 5.7.1 Not for you"})
+    company.receivers.smtp("RCPT", {"match": "ben", "reply": "552 5.2.2 Mailbox full"})
     company.complain(1, "during")
     for count, hours in enumerate((5, 20, 0), 1):
         company.await_deliveries(count, recipient="ben", state="failed")

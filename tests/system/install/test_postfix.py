@@ -1,5 +1,6 @@
 """The sample configuration and the recipe of docs/integrations/email.md with Debian's stock Postfix, in a booted container."""
 
+import itertools
 import json
 import re
 from email import message_from_string, policy
@@ -7,6 +8,15 @@ from email.message import EmailMessage
 
 from harness.core import DAEMON, ROOT, Env, Skipped, eventually
 from harness.machine import UNIT, Machine, Unavailable
+
+FULL_NAME_REQUIRED = "smtpd_helo_restrictions = reject_non_fqdn_helo_hostname"
+# What deliveries shows, and the settings that cause it.
+RESTRICTIONS = (
+    ("need fully-qualified hostname; set ehlo", FULL_NAME_REQUIRED),
+    ("Recipient address rejected: Access denied", "smtpd_recipient_restrictions = permit_sasl_authenticated, reject"),
+    ("Sender address rejected: Access denied", "smtpd_sender_restrictions = reject", "smtpd_delay_reject = no"),
+    ("End-of-data rejected: Access denied", "smtpd_end_of_data_restrictions = reject"),
+)
 
 
 def postfix_machine(env: Env) -> Machine:
@@ -60,3 +70,51 @@ def test_postfix_carries_the_alert_a_bounce_and_replies(env: Env) -> None:
 
     machine.ask("closedloopctl", "open", "--by", "ines", "--owner", "joe", "--name", "Earl Finch", "--phone", "+44 20 7946 0959", "--comment", "Late")
     eventually(lambda: "5.1.1" in machine.ask("closedloopctl", "deliveries", "--failed"), "Joe's alert bounces")
+
+
+def test_alerts_outlast_restrictions_that_refuse_the_sender(env: Env) -> None:
+    machine = postfix_machine(env)
+    machine.ask("useradd", "ana.lima")
+    mailboxes = {"ben": machine.file("/var/mail/ben.okoye"), "ana": machine.file("/var/mail/ana.lima")}
+    settings = machine.file("/etc/postfix/main.cf")
+    stock, numbers = settings.read_text(), itertools.count(100)
+
+    def postfix_restart(*restrictions: str) -> None:
+        """A reload would leave the daemon's open connection with the previous settings."""
+        machine.ask("systemctl", "stop", "postfix*")
+        settings.write_text(stock + "".join(f"{line}\n" for line in restrictions))
+        machine.ask("systemctl", "reset-failed")  # systemd limits how often a unit starts.
+        machine.ask("systemctl", "start", "postfix")
+
+    def complain(owner: str, comment: str) -> None:
+        machine.ask("closedloopctl", "open", "--by", "ines", "--owner", owner, "--name", comment, "--comment", comment,
+                    "--phone", f"+44 20 7946 0{next(numbers)}")
+
+    def alerts(state: str, saying: str = "") -> set[str]:
+        rows = json.loads(machine.ask("closedloopctl", "--json", "deliveries", "--limit", 100))
+        return {row["recipient"] for row in rows if (row["message"], row["state"]) == ("alert", state) and saying in (row["detail"] or "")}
+
+    def await_mail(owner: str, comment: str) -> None:
+        eventually(lambda: mailboxes[owner].exists() and comment in mailboxes[owner].read_text(), f"{owner} has the alert")
+
+    for number, (saying, *restrictions) in enumerate(RESTRICTIONS):
+        postfix_restart(*restrictions)
+        for owner in mailboxes:
+            complain(owner, f"Complaint {number} for {owner}")
+        eventually(lambda saying=saying: alerts("pending", saying) == set(mailboxes), f"both alerts wait, with {saying!r}")
+        postfix_restart()
+        machine.ask("closedloopctl", "reload")
+        for owner in mailboxes:
+            await_mail(owner, f"Complaint {number} for {owner}")
+        eventually(lambda: not alerts("pending"), "the results are stored")
+        assert not alerts("failed")
+
+    # The advice works, and an unknown mailbox still concerns only its owner.
+    channels = machine.file("/etc/closedloop/channels.d/company.conf")
+    channels.write_text(channels.read_text().replace('type = "email";', 'type = "email"; ehlo = "loop.example.com";'))
+    machine.ask("closedloopctl", "reload")
+    postfix_restart(FULL_NAME_REQUIRED)
+    complain("joe", "For nobody")
+    eventually(lambda: alerts("failed", "5.1.1") == {"joe"}, "Joe's alert fails")
+    complain("ben", "With a full name")
+    await_mail("ben", "With a full name")

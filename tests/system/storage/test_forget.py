@@ -39,7 +39,7 @@ events
     Her husband repairs it.
   2026-12-25 02:30+00:00 close    ana, reference order-77
 messages
-      1 2026-12-25 02:30+00:00 alert         ana        mail         failed #1, 2 attempts, 554 5.7.1 refused: Marta
+      1 2026-12-25 02:30+00:00 alert         ana        mail         failed #1, 2 attempts, 554 5.7.1 spam: Marta
       3 2026-12-25 02:30+00:00 alert         ana        hook-ana     accepted #1
 
 dead letter 1 (boiler-answers/0 offset 2)
@@ -77,7 +77,7 @@ def test_a_customer_is_exported_and_forgotten_and_stays_so_when_kafka_is_read_ag
     topic, acts, events = (kafka.topic(f"boiler-{name}") for name in ("answers", "acts", "events"))
     mail = {"name": "mail", "type": "email", "smtp": f"smtp://127.0.0.1:{receivers.ports['smtp']}", "from": "loop@example.com",
             "tls": "none", "private_network": True}
-    receivers.smtp("END", {"reply": "554 5.7.1 refused: Marta"})
+    receivers.smtp("END", {"reply": "554 5.7.1 spam: Marta"})
     receivers.http("/hook/ana", {"status": 200, "delay": 2})       # An earlier acceptance would cancel the mail's second attempt.
     daemon = env.daemon(env.config(kafka, topic, receivers, {
         "closedloopd.conf": {"kafka.acts": acts, "kafka.events": events, "operators": ["joe"], "outcomes": {"causes": []}},
