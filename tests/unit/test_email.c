@@ -176,11 +176,23 @@ static char *skeleton(const char *html)
 
 /* --- the tests --- */
 
+static void the_date_is_when_the_mail_was_ready_and_never_in_the_future(void **state UNUSED)
+{
+        DeliverySample *s = delivery_sample(arena, &EMAIL_DRIVER);
+        s->delivery.due_at = wall_sub(SAMPLE_NOW, SPAN_DAY);
+        s->delivery.late = SPAN_HOUR;
+        Mail mail = mail_read(s);
+        assert_string_equal(header(&mail, "Date"), "Thu, 19 Nov 2026 08:43:58 +0000");
+        s->delivery.due_at = SAMPLE_NOW;
+        mail = mail_read(s);
+        assert_string_equal(header(&mail, "Date"), "Fri, 20 Nov 2026 07:43:58 +0000");
+}
+
 static void an_alert_has_the_headers_of_a_well_behaved_message(void **state UNUSED)
 {
         Mail mail = mail_read(delivery_sample(arena, &EMAIL_DRIVER));
         assert_headers(&mail);
-        assert_string_equal(header(&mail, "Date"), "Fri, 20 Nov 2026 07:43:58 +0000");
+        assert_string_equal(header(&mail, "Date"), "Fri, 20 Nov 2026 07:43:57 +0000");
         assert_string_equal(header(&mail, "From"), "Customer follow-up <loop@example.com>");
         assert_string_equal(header(&mail, "To"), "Ana Lima <ana.lima@example.com>");
         assert_string_equal(header(&mail, "Subject"), "[High] Call Maria Silva by Sat 07:43 (#12)");
@@ -506,6 +518,7 @@ int main(void)
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
         const struct CMUnitTest tests[] = {
                 TEST(an_alert_has_the_headers_of_a_well_behaved_message),
+                TEST(the_date_is_when_the_mail_was_ready_and_never_in_the_future),
                 TEST(text_and_html_say_the_same),
                 TEST(a_mail_has_the_link_alone_on_a_line_and_as_a_button),
                 TEST(a_message_that_is_tried_again_has_the_same_link),

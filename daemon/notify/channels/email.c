@@ -49,6 +49,13 @@ static void put_date(Buffer *b, WallTime t)
         buffer_putf(b, "Date: %s" CRLF, date);
 }
 
+/* Returns when the mail was ready to be sent, which RFC 5322 asks for. Exchange discards a repeat only if it has the
+ * same date as well as the same ID. The time of the first attempt would not do, because a crash loses it. */
+static WallTime mail_date(const Delivery *d, WallTime now)
+{
+        return wall_is_set(d->due_at) ? wall_earlier(delivery_decided_at(d), now) : now;
+}
+
 /* The address has a line of its own, so that a long name cannot make the line too long. */
 static void put_mailbox(Buffer *b, const char *header, Text name, Text address, Arena *arena)
 {
@@ -96,7 +103,7 @@ static void put_headers(Buffer *b, const Delivery *d, const Wording *wording, Wa
 {
         const Channel *channel = d->about->channel;
         const bool wants_receipt = d->about->digest && d->about->reply_to.data;
-        put_date(b, now);
+        put_date(b, mail_date(d, now));
         put_mailbox(b, "From", channel->from_name, channel->from_address, b->arena);
         put_mailbox(b, "To", d->about->reader->name, d->about->reader->email, b->arena);
         if (d->about->customer)

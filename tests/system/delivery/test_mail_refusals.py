@@ -1,10 +1,13 @@
-"""What follows when a mail server refuses a mail to staff."""
+"""What follows when a mail server refuses a mail to staff, or loses its reply."""
+
+from datetime import timedelta
 
 import pytest
 from harness.core import Env, eventually
 from harness.outbound import Team, smtp_channel
 
 from delivery.test_delivery_faults import unhappy
+from delivery.test_long_outage import Company
 
 GOOGLE = ("550-5.7.0 Mail relay denied [192.0.2.7]. Invalid credentials for relay for\r\n"
           "550-5.7.0 one of the domains in: example.com (as obtained from HELO and MAIL FROM).\r\n"
@@ -90,3 +93,21 @@ def test_a_refused_address_delays_nobody_else(env: Env, reply: str, state: str) 
     team.alert("ana", 8)
     team.alert("ben", 2)
     team.await_deliveries(2, "accepted", recipient="ben", attempts=1)
+
+
+@pytest.mark.parametrize("failure", [{"drop": "after"}, {"hang": True}], ids=["lost reply", "crash"])
+def test_a_repeated_mail_keeps_its_id_and_date(env: Env, failure: dict) -> None:
+    company = Company(env, timeout="5 minutes")
+    company.receivers.smtp("END", failure)
+    company.complain(1, "once")
+    eventually(lambda: list(company.receivers.mails()), "the server has the mail")
+    if "drop" in failure:
+        company.await_deliveries(1, state="pending", message="alert")
+    company.daemons[0].kill()
+    company.receivers.clear()
+    company.restart(timedelta(hours=1))
+    company.await_deliveries(1, state="accepted", message="alert")
+
+    copies = [mail for _, mail in company.receivers.mails() if "ben@" in mail["To"]]
+    assert len(copies) >= 2
+    assert len({(mail["Message-ID"], mail["Date"]) for mail in copies}) == 1
