@@ -1,4 +1,5 @@
 /* telegram.c - Telegram bots. chat/telegram.c fetches the replies. Source: Telegram Bot API. */
+#include "base/json.h"
 #include "channels/receiver.h"
 
 static const Receiver RECEIVER = {
@@ -32,8 +33,8 @@ static const Receiver RECEIVER = {
         .yes = "{",
         .no = "\"ok\":false",
         .gone = "bot was blocked by the user|bot was kicked|user is deactivated|chat not found",
-        .refusals = "group chat was upgraded to a supergroup chat|message is too long|can't parse entities|"
-                    "Unauthorized|Too Many Requests|Wrong HTTP URL|BUTTON_URL_INVALID",
+        .refusals = "message is too long|can't parse entities|Unauthorized|Too Many Requests|Wrong HTTP URL|"
+                    "BUTTON_URL_INVALID",
 };
 
 static void telegram_settings_read(Loader *l, Setting *group, Channel *channel)
@@ -59,6 +60,23 @@ static const char *telegram_probe_prepare(const Channel *channel, Exchange *x)
         return NULL;
 }
 
+/* A group that becomes a supergroup has a new ID for good. Its messages wait until the configuration has that ID. */
+static Text telegram_read_answer(const Reply *reply, const Channel *channel, Arena *arena, Fate *fate)
+{
+        const JsonValue *root = NULL;
+        (void)json_read_in(arena, reply->body, &root);
+        const JsonValue *new_id = json_get(json_get(root, TEXT("parameters")), TEXT("migrate_to_chat_id"));
+        int64_t id;
+        if (!json_integer(new_id, &id))
+                return receiver_read_answer(reply, channel, arena, fate);
+
+        fate->is_blocking = true;
+        return arena_textf(arena,
+                           "HTTP %d: the group has become a supergroup with a new ID; set to = \"%lld\" in channel "
+                           "\"" TEXT_F "\", then reload",
+                           reply->status, (long long)id, TEXT_ARG(channel->name));
+}
+
 /* Accepts a numeric user ID, which has at most 52 bits, or a username. A dot or a hyphen would end the mention. */
 static bool is_user_id_or_name(Text id)
 {
@@ -81,7 +99,10 @@ const ChannelDriver TELEGRAM_DRIVER = {
         .type = "telegram",
         .options = "url|to|buttons",
         .check = telegram_settings_read,
-        SENT_AS(RECEIVER),
+        .receiver = &RECEIVER,
+        .render = receiver_body,
+        .request = receiver_request,
+        .read_answer = telegram_read_answer,
         .mentions = &MENTIONS,
         .has_full_layout = true,
         .probe = telegram_probe_prepare,

@@ -333,6 +333,10 @@ static Text http_judge(const Reply *a, const Channel *channel, Arena *arena, Fat
         Text reason =
                 channel->driver->read_answer ? channel->driver->read_answer(a, channel, arena, result) : TEXT_NONE;
         Text detail = reason.data ? reason : status_words(a, channel, arena, result);
+        if (result->is_blocking) { /* The driver has found a fault in the channel's settings. */
+                scope_apply(REFUSAL_ACCOUNT, result);
+                return detail;
+        }
         result->is_page = result->kind == FATE_ACCEPTED && is_html_page(a->body);
         if (result->is_page && channel->is_sync) { /* it may be an erasure, and repeating it is harmless */
                 result->kind = FATE_TEMPORARY;

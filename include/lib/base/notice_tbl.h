@@ -583,13 +583,13 @@
           "closedloopctl deliveries --failed shows the receiver's error text. Fix the channel or address and " \
           "reload, then run closedloopctl retry --failed.") \
         X(CHANNEL_BLOCKED, ERR, "bf4028806f7a4a1483b231e1bf10cb1f", \
-          "a channel's login failed or its quota is used up", \
-          "The receiver rejects the login, a permission is missing, or the account has reached its quota. Delivery " \
+          "a channel is blocked by its login, quota or settings", \
+          "The receiver rejects the login, a permission is missing, the account has reached its quota, or a Telegram " \
+          "group has a new ID. Delivery " \
           "is retried until channel.give_up, and the recipient's next channel is also tried. If channel.give_up is " \
           "not set, failed case notifications to staff are resent when the channel recovers, up to 14 days later.", \
           "If the error mentions a quota or limit, raise it or wait for it to reset. Otherwise correct the " \
-          "password, token or " \
-          "permission, then reload.") \
+          "password, token, permission or chat ID, then reload.") \
         X(PERSON_UNREACHABLE, ERR, "7429a5384ece4e4c8dd6e792badea070", \
           "a person cannot be notified on any channel", \
           "The person has no channel, or all of their addresses are disabled. Their manager is notified of each " \

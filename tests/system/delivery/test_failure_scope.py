@@ -114,6 +114,28 @@ def test_an_expired_credential_falls_back_and_the_backlog_follows_in_order(env: 
     assert list(receivers.records("http", "/crm"))[-1]["headers"]["authorization"] == "Bearer new!token"
 
 
+def test_a_telegram_groups_new_id_is_reported_and_the_backlog_goes_there(env: Env) -> None:
+    receivers = env.receivers()
+    post, old_id, new_id = "/bot1:a/sendMessage", "-4711", "-1002233445566"
+    receivers.http(post, {"status": 400, "body": json.dumps({
+        "ok": False, "error_code": 400, "description": "Bad Request: group chat was upgraded to a supergroup chat",
+        "parameters": {"migrate_to_chat_id": int(new_id)}})})
+    channel = {"type": "telegram", "url": secret_file(env, "bot", receivers.url(post)), "to": old_id} | LOOPBACK
+    team = Team(env, receivers, channel, operators=["joe"]).start()
+    team.alert("ben", 2)
+    team.await_deliveries(2, "pending")
+    assert f'set to = "{new_id}" in channel "main"' in team.problems()
+    eventually(lambda: any(new_id in record["body"] for record in receivers.records("http", "/hook/joe")), "the operator is told")
+    assert new_id in env.logs()
+
+    assert team.daemon.stop() == 0
+    settings = team.daemon.config.parent / "channels.d/main.conf"
+    settings.write_text(settings.read_text().replace(f'"{old_id}"', f'"{new_id}"'))
+    receivers.http(post, {"body": '{"ok":true,"result":{"message_id":1}}'})
+    team.start().await_deliveries(2, "accepted")
+    assert [json.loads(record["body"])["chat_id"] for record in receivers.records("http", post) if record["answer"] == 200] == [new_id] * 2
+
+
 def test_the_backlog_keeps_its_order_over_a_restart(env: Env) -> None:
     receivers = env.receivers()
     team = Team(env, receivers, {"url": receivers.url("/crm")} | LOOPBACK).start()
