@@ -295,6 +295,53 @@ static void words_that_only_look_like_a_quote_stay(void **state UNUSED)
                 assert_text(read(arena_textf(arena, "\n%s", texts[i]).data).text, texts[i]);
 }
 
+static void line_breaks_that_the_plain_part_lacks_come_from_the_html_part(void **state UNUSED)
+{
+        static const struct {
+                const char *plain, *html, *text;
+        } cases[] = {
+                { "I spoke to themSent from my Galaxy", "<div>I spoke to them</div><div><br></div><div>Sent from my Galaxy</div>",
+                  "I spoke to them" },
+                { "I could not reach them\u00a0Verzonden vanaf mijn Galaxy",
+                  "I could not reach them&nbsp;<br>Verzonden vanaf mijn Galaxy",
+                  "I could not reach them\nVerzonden vanaf mijn Galaxy" },
+                { "Hi,no answerKind regardsAna", "Hi,<div>no answer</div><p>Kind regards<br>Ana", "Hi,\nno answer" },
+                { "تحدثت معهمتم الإرسال من جهاز Galaxy", "تحدثت معهم<br>تم الإرسال من جهاز Galaxy", "تحدثت معهم" },
+                { "no answerAna Lima", "no answer<div class=gmail_signature>Ana Lima</div>", "no answer\nAna Lima" },
+                /* The plain part still decides what the mail says. */
+                { "I spoke to nobody", "I spoke to<br>them", "I spoke to nobody" },
+                { "one\n\n  two *three* four", "one two <b>three</b><br>four", "one\n\n  two *three* four" },
+                { "> Call Maria\nno answer", "<blockquote type=cite>Call<br>Maria</blockquote>no answer", "no answer" },
+                { "no answer", "", "no answer" },
+        };
+        for (size_t i = 0; i < COUNT_OF(cases); i++) {
+                const Text mail = arena_textf(arena,
+                                              "Content-Type: multipart/alternative; boundary=x\n\n--x\n\n%s\n--x\n"
+                                              "Content-Type: multipart/related; boundary=y\n\n--y\nContent-Type: text/html\n\n%s\n"
+                                              "--y\nContent-Type: image/png\n\nlogo\n--y--\n--x--\n",
+                                              cases[i].plain, cases[i].html);
+                const MailMessage m = read(mail.data);
+                assert_text(m.text, cases[i].text);
+                assert_false(m.has_attachment);
+        }
+}
+
+static void a_signature_without_a_line_break_is_cut_off(void **state UNUSED)
+{
+        static const char *const cases[][2] = {
+                { "I spoke to themSent from my Galaxy", "I spoke to them" },
+                { "I spoke to them Sent from my Samsung Galaxy smartphone.", "I spoke to them" },
+                { "No answer.Get Outlook for Android", "No answer." },
+                { "Nicht erreichtVon meinem/meiner Galaxy gesendet-------- Nachricht --------Von: Loop", "Nicht erreicht" },
+                { "Hola,\nya habléEnviado desde mi Galaxy\n> a", "Hola,\nya hablé" },
+                { "The photo was sent from my iPhone", "The photo was sent from my iPhone" },
+                { "Spoke to her. Sent from stock a new Galaxy", "Spoke to her. Sent from stock a new Galaxy" },
+                { "NO CONSENT FROM MOBILE TEAM", "NO CONSENT FROM MOBILE TEAM" },
+        };
+        for (size_t i = 0; i < COUNT_OF(cases); i++)
+                assert_text(read(arena_textf(arena, "\n%s", cases[i][0]).data).text, cases[i][1]);
+}
+
 static void a_quote_may_begin_in_the_next_line(void **state UNUSED)
 {
         static const struct {
@@ -460,6 +507,8 @@ int main(void)
                 cmocka_unit_test(a_person_is_told_from_a_program),
                 cmocka_unit_test(texts_come_out_of_what_they_travelled_in),
                 cmocka_unit_test(words_that_only_look_like_a_quote_stay),
+                cmocka_unit_test(line_breaks_that_the_plain_part_lacks_come_from_the_html_part),
+                cmocka_unit_test(a_signature_without_a_line_break_is_cut_off),
                 cmocka_unit_test(a_quote_may_begin_in_the_next_line),
                 cmocka_unit_test(every_truncation_is_read),
                 cmocka_unit_test(mutated_mails_are_read),

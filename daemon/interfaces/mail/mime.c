@@ -5,6 +5,7 @@
 #include "base/encoding.h"
 #include "decode.h"
 #include "html.h"
+#include "line_breaks.h"
 #include "mail/form_data.h"
 
 typedef struct PartReader {
@@ -83,6 +84,21 @@ static bool part_cut(Text *rest, Text boundary, Text *ret_part)
         return false;
 }
 
+/* Returns the text of the next alternative, which is usually the HTML part. Its pictures are no attachments. */
+static Text next_alternative_read(PartReader *reader, Text boundary, Text rest, unsigned depth)
+{
+        Text part;
+        if (!rest.data)
+                return TEXT_NONE;
+        (void)part_cut(&rest, boundary, &part);
+        const MailHeaders headers = headers_read(&part, reader->arena);
+        MailBody ignored = {};
+        PartReader apart = { .arena = reader->arena, .body = &ignored, .count = reader->count + 1 };
+        const Text text = part_read(&apart, &headers, part, depth + 1);
+        reader->count = apart.count;
+        return text;
+}
+
 /* Of alternatives the first plain text that says something counts, else the last that does; of others all together. */
 static Text parts_read(PartReader *reader, Text boundary, bool are_alternatives, Text rest, unsigned depth)
 {
@@ -102,7 +118,7 @@ static Text parts_read(PartReader *reader, Text boundary, bool are_alternatives,
                 buffer_put(&b, text);
                 Text type = header_word(header_find(&headers, "Content-Type"), reader->arena);
                 if (are_alternatives && (text_is_empty(type) || text_is(type, "text/plain")))
-                        break;
+                        return line_breaks_restore(text, next_alternative_read(reader, boundary, rest, depth), reader->arena);
         }
         return buffer_text(&b);
 }

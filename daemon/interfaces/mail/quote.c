@@ -10,6 +10,7 @@ enum {
         LABEL_BYTES_MAX = 32,
         DATE_DIGITS_MIN = 7,
         SUBJECT_BYTES_MIN = 8,
+        SIGNATURE_BYTES_MAX = 120,
         RULE_TITLE_BYTES_MAX = 64
 };
 
@@ -37,6 +38,7 @@ static const char *const SIGNATURES[] = {
         "get [outlook",
         "yahoo mail: ",
         "von meinem ",
+        "von meinem/meiner ",
         "von samsung",
         "von outlook",
         "von yahoo",
@@ -301,14 +303,32 @@ static bool is_rule(Text line)
 
 static bool is_signature(Text line, Arena *arena)
 {
-        enum {
-                SIGNATURE_BYTES_MAX = 120
-        };
         if (text_is(line, "-- ") || text_is(line, "--"))
                 return true;
         line = line_plain(line, arena);
         return line.len <= SIGNATURE_BYTES_MAX && begins_with_any(line, SIGNATURES, COUNT_OF(SIGNATURES)) &&
                has_any(line, PROGRAMS, COUNT_OF(PROGRAMS));
+}
+
+/* Returns whether a capitalised word begins here, although no sentence can: a line break has been lost. */
+static bool is_lost_line_start(Text text, size_t at)
+{
+        const char first = text.data[at], second = text.data[at + 1];
+        if (first == char_lower(first) || second != char_lower(second))
+                return false;
+        return text.data[at - 1] != ' ' || (at > 1 && !strchr(".!?:", text.data[at - 2]));
+}
+
+/* Cuts a signature off the end of the last line, as in "I spoke to themSent from my Galaxy". */
+static Text without_inline_signature(Text text, Arena *arena)
+{
+        const char *line_end = memrchr(text.data, '\n', text.len);
+        const size_t line_at = line_end ? (size_t)(line_end - text.data) + 1 : 0;
+        const size_t earliest = text.len - MIN_OF(text.len, (size_t)SIGNATURE_BYTES_MAX);
+        for (size_t at = MAX_OF(line_at + 1, earliest); at + 1 < text.len; at++)
+                if (is_lost_line_start(text, at) && is_signature(text_from_offset(text, at), arena))
+                        return text_trim((Text){ text.data, at });
+        return text;
 }
 
 static bool is_farewell(Text line, Arena *arena)
@@ -369,7 +389,7 @@ Text words_own(Text text, Text subject, Arena *arena)
                         buffer_put_char(&own, '\n');
                 }
         }
-        return has_words ? text_trim(buffer_text(&own)) : TEXT_NONE;
+        return has_words ? without_inline_signature(text_trim(buffer_text(&own)), scratch) : TEXT_NONE;
 }
 
 /* ---- only what is known to be a quote ---------------------------------------------------------------------------- */

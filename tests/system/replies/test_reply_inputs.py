@@ -97,6 +97,18 @@ def test_text_is_found_in_the_subject_below_a_banner_and_before_a_large_attachme
         assert team.case(number)["state"] == "contacted", subject
 
 
+def test_a_reply_counts_although_the_phone_drops_its_line_breaks(env: Env) -> None:
+    team = Team(env, PIPED)
+    for signature in ("Sent from my Galaxy", "Inviato dal mio Galaxy"):
+        number = team.open_case()
+        alert = team.mail(number)
+        for words, state in (("I could not reach them", "open"), ("I spoke to them", "contacted")):
+            mail = reply_to(alert, words + signature)
+            mail.add_alternative(f"<div>{words}</div><div><br></div><div>{signature}</div>", subtype="html")
+            team.pipe(mail)
+            assert (team.case(number)["state"], team.case(number)["attempts"]) == (state, 1)
+
+
 def test_a_reply_that_cannot_be_recorded_is_answered_or_logged(env: Env) -> None:
     team = Team(env, PIPED)
     alert = team.mail(team.open_case())
