@@ -342,6 +342,44 @@ static void a_signature_without_a_line_break_is_cut_off(void **state UNUSED)
                 assert_text(read(arena_textf(arena, "\n%s", cases[i][0]).data).text, cases[i][1]);
 }
 
+/* "I spoke to them", signed with openssl cms -sign -nodetach -nocerts -noattr. */
+static const char SIGNED[] =
+        "MIHzBgkqhkiG9w0BBwKggeUwgeICAQExDTALBglghkgBZQMEAgEwPAYJKoZIhvcN\n"
+        "AQcBoC8ELUNvbnRlbnQtVHlwZTogdGV4dC9wbGFpbg0KDQpJIHNwb2tlIHRvIHRo\n"
+        "ZW0NCjGBjzCBjAIBATAmMA4xDDAKBgNVBAMMA0FuYQIUFp7gjK+kufQrXFL8bubM\n"
+        "u9E46acwCwYJYIZIAWUDBAIBMAoGCCqGSM49BAMCBEYwRAIgTYQpMiojRDOVe4ml\n"
+        "FHzDAH/ToR1Ol1r9p1oSBmae4q4CIFuZLQ3zBk4SWmrrwnaJq2S+yE1OhSHlTU74\n"
+        "epoo4C+a\n";
+
+static MailMessage base64_part_read(const char *type, size_t bytes)
+{
+        return read(arena_textf(arena, "Content-Type: %s\nContent-Transfer-Encoding: base64\n\n%.*s", type, (int)bytes, SIGNED).data);
+}
+
+static void an_opaque_signature_is_opened(void **state UNUSED)
+{
+        static const char *const types[] = { "application/pkcs7-mime; smime-type=signed-data", "application/x-pkcs7-mime",
+                                             "application/octet-stream; name=SMIME.P7M" };
+        for (size_t i = 0; i < COUNT_OF(types); i++) {
+                const MailMessage m = base64_part_read(types[i], strlen(SIGNED));
+                assert_text(m.text, "I spoke to them");
+                assert_false(m.has_attachment || m.has_unreadable_part);
+        }
+        const MailMessage document = base64_part_read("application/pkcs7-mime; name=contract.pdf.p7m", strlen(SIGNED));
+        assert_true(!document.text.data && document.has_attachment && !document.has_unreadable_part);
+}
+
+static void a_part_that_cannot_be_read_is_recognised(void **state UNUSED)
+{
+        static const char *const types[] = { "application/pkcs7-mime", "application/ms-tnef", "application/pgp-encrypted",
+                                             "application/octet-stream; name=winmail.dat" };
+        for (size_t i = 0; i < COUNT_OF(types); i++)
+                for (size_t bytes = 0; bytes < strlen(SIGNED) / 2; bytes++) {
+                        const MailMessage m = base64_part_read(types[i], bytes);
+                        assert_true(!m.text.data && m.has_attachment && m.has_unreadable_part);
+                }
+}
+
 static void a_quote_may_begin_in_the_next_line(void **state UNUSED)
 {
         static const struct {
@@ -509,6 +547,8 @@ int main(void)
                 cmocka_unit_test(words_that_only_look_like_a_quote_stay),
                 cmocka_unit_test(line_breaks_that_the_plain_part_lacks_come_from_the_html_part),
                 cmocka_unit_test(a_signature_without_a_line_break_is_cut_off),
+                cmocka_unit_test(an_opaque_signature_is_opened),
+                cmocka_unit_test(a_part_that_cannot_be_read_is_recognised),
                 cmocka_unit_test(a_quote_may_begin_in_the_next_line),
                 cmocka_unit_test(every_truncation_is_read),
                 cmocka_unit_test(mutated_mails_are_read),

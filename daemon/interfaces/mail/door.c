@@ -189,6 +189,18 @@ static Text letter_words(const Letter *d)
         return arena_join(d->arena, subject, TEXT("\n"), body);
 }
 
+/* Returns whether the reply is in a part that cannot be read. A subject that decides the matter suffices. */
+static bool letter_is_unreadable(const Letter *d)
+{
+        if (d->mail.text.data || !d->mail.has_unreadable_part)
+                return false;
+        const Text subject = letter_words(d);
+        if (!subject.data)
+                return true;
+        const ReplyIntent intent = reply_intent(subject, d->reply.customer, d->arena);
+        return intent.kind == REPLY_NOTE && !intent.outcome;
+}
+
 static void on_reply(MessageReply *r)
 {
         Letter *d = r->userdata;
@@ -198,6 +210,8 @@ static void on_reply(MessageReply *r)
                 letter_unmatched(d, "the case no longer exists");
         } else if (r->said) {
                 letter_work(d, answer_run);
+        } else if (letter_is_unreadable(d)) {
+                letter_refuse(d, PHRASE("your reply could not be read because of its format (encrypted, or winmail.dat); please use the link in the notification, or reply in plain text"));
         } else {
                 r->words = letter_words(d);
                 if (r->words.data)

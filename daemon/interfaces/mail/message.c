@@ -130,6 +130,7 @@ void mail_read(Text bytes, Arena *arena, MailMessage *ret)
                 m.in_reply_to = id_of(&headers, "References", true, arena);
         body_read(&headers, body, arena, &parts);
         m.has_attachment = parts.has_attachment;
+        m.has_unreadable_part = parts.has_unreadable_part;
         m.was_opened = receipt_says_opened(parts.receipt, arena);
         bounce_read(&headers, &parts, arena, &m);
         m.is_automatic = is_automatic(&headers, m.subject, m.is_report, arena);

@@ -4,6 +4,7 @@
 #include "base/buffer.h"
 #include "base/encoding.h"
 #include "decode.h"
+#include "deliver/smime.h"
 #include "html.h"
 #include "line_breaks.h"
 #include "mail/form_data.h"
@@ -123,6 +124,44 @@ static Text parts_read(PartReader *reader, Text boundary, bool are_alternatives,
         return buffer_text(&b);
 }
 
+static Text file_name(const MailHeaders *headers, Arena *arena)
+{
+        const Text name = header_parameter(header_find(headers, "Content-Type"), "name", arena);
+        return name.data ? name : header_parameter(header_find(headers, "Content-Disposition"), "filename", arena);
+}
+
+/* Gateways may replace the type with application/octet-stream. With another name, it is a signed document. */
+static bool is_smime_container(Text type, Text name)
+{
+        if (name.data)
+                return text_is_in_any_case(name, "smime.p7m");
+        return text_is(type, "application/pkcs7-mime") || text_is(type, "application/x-pkcs7-mime");
+}
+
+/* These hold the mail's text: Outlook's TNEF, a message under Microsoft's rights management, and OpenPGP. */
+static bool is_unreadable_container(Text type, Text name)
+{
+        static const char *const TYPES[] = { "application/ms-tnef", "application/vnd.ms-tnef",
+                                             "application/x-microsoft-rpmsg-message", "application/pgp-encrypted" };
+        return text_is_one_of(type, TYPES) || text_is_in_any_case(name, "winmail.dat");
+}
+
+static Text unreadable_part_note(PartReader *reader)
+{
+        reader->body->has_attachment = reader->body->has_unreadable_part = true;
+        return TEXT_NONE;
+}
+
+static Text smime_read(PartReader *reader, const MailHeaders *headers, Text body, unsigned depth)
+{
+        Arena *arena = reader->arena;
+        Text entity = depth < DEPTH_MAX ? smime_signed_content(transfer_read(headers, body, arena), arena) : TEXT_NONE;
+        if (!entity.data)
+                return unreadable_part_note(reader);
+        const MailHeaders inner = headers_read(&entity, arena);
+        return part_read(reader, &inner, entity, depth + 1);
+}
+
 /* What it says to people; other things are put into the body. */
 static Text part_read(PartReader *reader, const MailHeaders *headers, Text body, unsigned depth)
 {
@@ -133,6 +172,11 @@ static Text part_read(PartReader *reader, const MailHeaders *headers, Text body,
                 return depth >= DEPTH_MAX ? TEXT_NONE
                                           : parts_read(reader, arena_textf(arena, "--" TEXT_F, TEXT_ARG(boundary)),
                                                        text_is(type, "multipart/alternative"), body, depth);
+        const Text name = file_name(headers, arena);
+        if (is_smime_container(type, name))
+                return smime_read(reader, headers, body, depth);
+        if (is_unreadable_container(type, name))
+                return unreadable_part_note(reader);
         if (text_is(type, "message/delivery-status") || text_is(type, "message/global-delivery-status"))
                 reader->body->report = transfer_read(headers, body, arena);
         else if (text_is(type, "message/disposition-notification") ||

@@ -18,6 +18,7 @@ typedef struct MailBody {
         Text feedback; /* message/feedback-report */
         Text returned; /* the mail that came back, or its headers */
         bool has_attachment;
+        bool has_unreadable_part; /* one that is encrypted, or winmail.dat */
 } MailBody;
 
 void body_read(const MailHeaders *headers, Text body, Arena *arena, MailBody *ret);

@@ -24,6 +24,7 @@ typedef struct MailMessage {
         bool is_automatic; /* nobody sat there: out of office, newsletters, our own mails, most reports; never answer it */
         bool may_be_personal; /* of such a mail: it has only one sign of that, which a person's mail can have too */
         bool has_attachment; /* or a picture */
+        bool has_unreadable_part; /* an encrypted part or winmail.dat, which may hold the text */
         bool was_opened;   /* it is the read receipt of a mail that was shown to its reader */
         bool is_report;    /* of a mail that did not arrive, or not yet; it has no text */
         bool has_failed;         /* the report is final, not a delay warning */

@@ -12,6 +12,7 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 from harness.core import CTL, PEOPLE, ROOT, Env, eventually, today
 from harness.mailserver import ADDRESS
 from harness.reply_team import Team, reply_to, tap
+from mocks.receivers import certificate_make
 
 INPUTS = ROOT / "tests" / "replies" / "inputs"
 SAMPLES = json.loads((INPUTS / "cases.json").read_text(encoding="utf-8"))
@@ -107,6 +108,34 @@ def test_a_reply_counts_although_the_phone_drops_its_line_breaks(env: Env) -> No
             mail.add_alternative(f"<div>{words}</div><div><br></div><div>{signature}</div>", subtype="html")
             team.pipe(mail)
             assert (team.case(number)["state"], team.case(number)["attempts"]) == (state, 1)
+
+
+def test_a_signed_reply_is_read_and_an_unreadable_one_is_answered_truthfully(env: Env) -> None:
+    team = Team(env, PIPED)
+    certificate, key = certificate_make(env.folder / "smime")
+
+    def cms(*options: object) -> bytes:
+        entity = b"Content-Type: text/plain\n\nI spoke to them\n"
+        return subprocess.run(["openssl", "cms", "-outform", "DER", *options], input=entity, capture_output=True, check=True).stdout
+
+    def reply_with(content: bytes, subtype: str, name: str, subject: str = "Re: {}") -> int:
+        number = team.open_case()
+        alert = team.mail(number)
+        mail = reply_to(alert, "", Subject=subject.format(alert["Subject"]))
+        mail.set_content(content, maintype="application", subtype=subtype, filename=name)
+        team.pipe(mail)
+        return number
+
+    for form in ((), ("-stream",)):
+        signed = cms("-sign", "-nodetach", "-signer", certificate, "-inkey", key, *form)
+        assert team.case(reply_with(signed, "pkcs7-mime", "smime.p7m"))["state"] == "contacted"
+
+    tnef = (b"\x78\x9f\x3e\x22\x01\x00", "ms-tnef", "winmail.dat")
+    for part in ((cms("-encrypt", "-aes256", certificate), "pkcs7-mime", "smime.p7m"), tnef, (*tnef, "About Maria")):
+        number = reply_with(*part)
+        team.mail(number, "could not be read because of its format")
+        assert team.case(number)["state"] == "open" and not team.notes(number)
+    assert team.case(reply_with(*tnef, "I spoke to them"))["state"] == "contacted"
 
 
 def test_a_reply_that_cannot_be_recorded_is_answered_or_logged(env: Env) -> None:
