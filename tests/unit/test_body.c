@@ -225,19 +225,6 @@ static void a_value_is_shortened_before_it_is_escaped(void **state UNUSED)
         assert_string_equal(fill(&body, TEXT("ab\U0001F600c")).data, "\"ab…\"");
 }
 
-static void a_number_is_dialled_without_what_people_put_between(void **state UNUSED)
-{
-        static const char *const rows[][2] = {
-                { "+55 51 5550 0101", "+555155500101" },        { "+49 (0)30 / 5550-0104", "+493055500104" },
-                { "(020) 5550.0102", "02055500102" },           { "Tel.: +44 20 5550 0102", "+442055500102" },
-                { "+44 20 5550 0102 ext. 7", "+442055500102" },
-        };
-        for (size_t i = 0; i < COUNT_OF(rows); i++)
-                assert_string_equal(phone_dialled(arena, text_from(rows[i][0])).data, rows[i][1]);
-        assert_null(phone_dialled(arena, TEXT("by pigeon")).data);
-        assert_null(phone_dialled(arena, TEXT_NONE).data);
-}
-
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
@@ -252,7 +239,6 @@ int main(void)
                 TEST(a_field_in_a_url_never_names_another_resource),
                 TEST(a_case_has_exactly_one_state),
                 TEST(a_value_is_shortened_before_it_is_escaped),
-                TEST(a_number_is_dialled_without_what_people_put_between),
         };
         return cmocka_run_group_tests_name("body", tests, NULL, NULL);
 }

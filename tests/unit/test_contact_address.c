@@ -91,11 +91,25 @@ static void phone_numbers_become_e164_or_nothing(void **state UNUSED)
                 assert_false(calling_code_is_valid(text_from(no_codes[i])));
 }
 
+static void a_number_is_dialled_without_what_people_put_between(void **state UNUSED)
+{
+        static const char *const rows[][2] = {
+                { "+55 51 5550 0101", "+555155500101" },        { "+49 (0)30 / 5550-0104", "+493055500104" },
+                { "(020) 5550.0102", "02055500102" },           { "Tel.: +44 20 5550 0102", "+442055500102" },
+                { "+44 20 5550 0102 ext. 7", "+442055500102" },
+        };
+        for (size_t i = 0; i < COUNT_OF(rows); i++)
+                assert_string_equal(phone_dialled(arena, text_from(rows[i][0])).data, rows[i][1]);
+        assert_null(phone_dialled(arena, TEXT("by pigeon")).data);
+        assert_null(phone_dialled(arena, TEXT_NONE).data);
+}
+
 int main(void)
 {
         const struct CMUnitTest tests[] = {
                 cmocka_unit_test(one_email_address_is_found_and_made_ascii),
                 cmocka_unit_test(phone_numbers_become_e164_or_nothing),
+                cmocka_unit_test(a_number_is_dialled_without_what_people_put_between),
         };
         return cmocka_run_group_tests(tests, make_arena, free_arena);
 }

@@ -3,7 +3,6 @@
 #include <errno.h>
 
 #include "text/grapheme.h"
-#include "text/outside.h"
 #include "text/sink.h"
 
 #define BODY_NAME(constant, name, meaning) name,
@@ -267,19 +266,4 @@ bool body_url_is_complete(const Mustache *template, const Text values[static BOD
                         return false;
         }
         return true;
-}
-
-/* "+49 (0)30 5550" has a zero for those who call from the country itself. */
-Text phone_dialled(Arena *arena, Text phone)
-{
-        Text rest = outside_phone_first(outside_phone(arena, phone));
-        Buffer b = buffer_in(arena);
-        for (size_t i = 0; i < rest.len && !char_is_letter(rest.data[i]); i++) {
-                bool is_own_zero = b.len > 0 && b.data[0] == '+' && text_starts(text_from_offset(rest, i), TEXT("(0)"));
-                if (is_own_zero)
-                        i += 2;
-                else if (char_is_digit(rest.data[i]) || (rest.data[i] == '+' && b.len == 0))
-                        buffer_put_char(&b, rest.data[i]);
-        }
-        return b.len > 0 ? buffer_text(&b) : TEXT_NONE;
 }

@@ -1,11 +1,11 @@
 #include "message/layout.h"
 
-#include "message/body.h"
 #include "message/details.h"
 #include "message/wording_names.h"
 #include "text/grapheme.h"
 #include "text/outside.h"
 #include "text/sink.h"
+#include "values/contact_address.h"
 
 enum {
         BUILT_IN_ROWS = 4,  /* score, value, phone, email */

@@ -1,10 +1,10 @@
 /* page_contact.c - writes the case page's ways to contact the customer, and the corrections of contact details in
  * its history. */
-#include "message/body.h"
 #include "page_parts.h"
 #include "text/grapheme.h"
 #include "text/sink.h"
 #include "txn/contact_details.h"
+#include "values/contact_address.h"
 
 static const char *detail_name(ContactDetail detail)
 {

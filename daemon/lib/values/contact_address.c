@@ -184,6 +184,21 @@ Text phone_normalise(Text typed, Text calling_code, Arena *arena)
         return calling_code.len > 0 ? national_number_normalise(digits, calling_code, arena) : TEXT_NONE;
 }
 
+/* "+49 (0)30 5550" has a zero for those who call from the country itself. */
+Text phone_dialled(Arena *arena, Text phone)
+{
+        Text rest = outside_phone_first(outside_phone(arena, phone));
+        Buffer b = buffer_in(arena);
+        for (size_t i = 0; i < rest.len && !char_is_letter(rest.data[i]); i++) {
+                bool is_own_zero = b.len > 0 && b.data[0] == '+' && text_starts(text_from_offset(rest, i), TEXT("(0)"));
+                if (is_own_zero)
+                        i += 2;
+                else if (char_is_digit(rest.data[i]) || (rest.data[i] == '+' && b.len == 0))
+                        buffer_put_char(&b, rest.data[i]);
+        }
+        return b.len > 0 ? buffer_text(&b) : TEXT_NONE;
+}
+
 bool calling_code_is_valid(Text text)
 {
         if (!prefix_remove(&text, "+") || text.len == 0 || text.len > 3 || text.data[0] == '0')

@@ -10,12 +10,12 @@
 #include "deliver/about.h"
 #include "deliver/calendar_entry.h"
 #include "deliver/transport.h"
-#include "message/body.h"
 #include "message/layout.h"
 #include "reply/reply.h"
 #include "store/id.h"
 #include "text/outside.h"
 #include "text/sink.h"
+#include "values/contact_address.h"
 
 #define CRLF "\r\n"
 

@@ -4,8 +4,8 @@
 #include <unicode/ustring.h>
 
 #include "files/file.h"
-#include "message/body.h"
 #include "text/unaccent.h"
+#include "values/contact_address.h"
 
 enum {
         COUNTRY_NAME_BYTES_MAX = 256,

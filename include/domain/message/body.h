@@ -105,6 +105,3 @@ int body_url_compile(Arena *arena, Text url, const FieldTable *fields, const Mus
 Text body_url_render(const Mustache *template, const Text values[static BODY_NAMES_MAX], Arena *arena);
 /* False: a field or a value of the case is empty, "." or "..", so the URL would name another resource. */
 bool body_url_is_complete(const Mustache *template, const Text values[static BODY_NAMES_MAX]);
-
-/* "+55 51 5550 0101" as "+555155500101"; absent if it is none. */
-Text phone_dialled(Arena *arena, Text phone);

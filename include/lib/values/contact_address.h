@@ -14,6 +14,9 @@ Text email_normalise(Text typed, Arena *arena);
 Text phone_normalise(Text typed, Text calling_code, Arena *arena);
 bool calling_code_is_valid(Text text); /* A valid calling code looks like "+44". */
 
+/* "+55 51 5550 0101" as "+555155500101"; absent if it is none. */
+Text phone_dialled(Arena *arena, Text phone);
+
 enum {
         PHONE_SPELLINGS_MAX = 4
 };

@@ -17,6 +17,7 @@
 #include "roster/author.h"
 #include "roster/employment_status.h"
 #include "text/name_index.h"
+#include "values/contact_address.h"
 #include "values/spelling.h"
 
 enum {
