@@ -77,6 +77,9 @@ static void phone_numbers_become_e164_or_nothing(void **state UNUSED)
                 { "+7", "812 123-45-67", "+78121234567" },
                 { "+36", "06 20 123 4567", "+36201234567" },
                 { "+61", "0011 44 7700 900123", "+447700900123" },
+                { "+44", "447700900123.0", "+447700900123" },
+                { "+44", "7700900123.00", "+447700900123" },
+                { "+49", "4915112345678.0", "+4915112345678" },
         };
         for (size_t i = 0; i < COUNT_OF(rows); i++) {
                 const Text code = text_from(rows[i][0]), number = phone_normalise(text_from(rows[i][1]), code, arena);
@@ -104,12 +107,87 @@ static void a_number_is_dialled_without_what_people_put_between(void **state UNU
         assert_null(phone_dialled(arena, TEXT_NONE).data);
 }
 
+static void a_call_and_an_sms_reach_the_same_international_number(void **state UNUSED)
+{
+        static const char *const rows[][2] = {
+                { "+49 030 123456", "+4930123456" },
+                { "+49 (030) 123456", "+4930123456" },
+                { "(+49) 030 123456", "+4930123456" },
+                { "0049 (0)30 123456", "+4930123456" },
+                { "+4407700900123", "+447700900123" },
+                { "+0044 7700 900123", "+447700900123" },
+                { "+33 06.12.34.56.00", "+33612345600" },
+                { "+36 06 20 123 4567", "+36201234567" },
+                { "+7 8 916 123-45-67", "+79161234567" },
+                { "+7 812 123-45-67", "+78121234567" },
+                { "+1 1 415 555 0126", "+14155550126" },
+                { "+39 06 1234 5678", "+390612345678" },
+                { "+39 (0)6 1234 5678", "+390612345678" },
+                { "+378 0549 123456", "+3780549123456" },
+                { "+225 07 12 34 56 78", "+2250712345678" },
+                { "+226 01 23 45 67", "+22601234567" },
+                { "+992 00 123 4567", "+992001234567" },
+                { "+447700900123.0", "+447700900123" },
+                { "+44 7700900120.0", "+447700900120" },
+                { "+1.4155550100", "+14155550100" },
+                { "+0 7700 900123" },
+                { "+1 555 0126" },
+                { "+49 00 30 123456" },
+        };
+        for (size_t i = 0; i < COUNT_OF(rows); i++) {
+                const Text typed = text_from(rows[i][0]);
+                expect_equal(rows[i][0], phone_dialled(arena, typed), rows[i][1]);
+                expect_equal(rows[i][0], phone_normalise(typed, TEXT("+44"), arena), rows[i][1]);
+        }
+}
+
+static void a_zero_fraction_is_not_dialled(void **state UNUSED)
+{
+        static const char *const rows[][2] = {
+                { "447700900123.0", "447700900123" },
+                { "447700900120.000000", "447700900120" },
+                { "447700900123,0", "447700900123" },
+                { "Tel. 7700900123.0 (mobile)", "7700900123" },
+                { "4.47700900123E11" },
+                { "415.555.0000", "4155550000" },
+                { "06.12.34.56.00", "0612345600" },
+                { "030.123456.0", "0301234560" },
+                { "030 123456-0", "0301234560" },
+                { "0011 44 7700 900123", "0011447700900123" }, /* from Australia */
+        };
+        for (size_t i = 0; i < COUNT_OF(rows); i++)
+                expect_equal(rows[i][0], phone_dialled(arena, text_from(rows[i][0])), rows[i][1]);
+}
+
+/* Opt-outs are stored under hashes of the numbers on the right, which releases up to 0.8.0 made of those on the left. */
+static void former_readings_of_a_number_are_among_its_spellings(void **state UNUSED)
+{
+        static const char *const rows[][2] = {
+                { "+7 8 916 123-45-67", "+789161234567" },
+                { "+226 01 23 45 67", "+2261234567" },
+        };
+        for (size_t i = 0; i < COUNT_OF(rows); i++) {
+                Text spellings[PHONE_SPELLINGS_MAX];
+                const Text number = phone_normalise(text_from(rows[i][0]), TEXT("+7"), arena);
+                const size_t count = phone_other_spellings(number, TEXT("+7"), arena, spellings);
+                assert_true(text_is_among(text_from(rows[i][1]), spellings, count));
+        }
+        expect_equal("a fraction", phone_key_with_fraction(TEXT("4915112345678.0"), TEXT("+49"), arena),
+                     "+49151123456780");
+        expect_equal("a fraction", phone_key_with_fraction(TEXT("447700900123.0"), TEXT_NONE, arena), "4477009001230");
+        expect_equal("no fraction", phone_key_with_fraction(TEXT("4915112345678"), TEXT("+49"), arena), NULL);
+        expect_equal("an ID", phone_key(TEXT("+1 555 0126"), TEXT_NONE, arena), "+15550126");
+}
+
 int main(void)
 {
         const struct CMUnitTest tests[] = {
                 cmocka_unit_test(one_email_address_is_found_and_made_ascii),
                 cmocka_unit_test(phone_numbers_become_e164_or_nothing),
                 cmocka_unit_test(a_number_is_dialled_without_what_people_put_between),
+                cmocka_unit_test(a_call_and_an_sms_reach_the_same_international_number),
+                cmocka_unit_test(a_zero_fraction_is_not_dialled),
+                cmocka_unit_test(former_readings_of_a_number_are_among_its_spellings),
         };
         return cmocka_run_group_tests(tests, make_arena, free_arena);
 }

@@ -130,7 +130,7 @@ static void phone_add(TableDraft *t, const Text *values)
                 return;
         }
         Text shown = phone;
-        if (digits_count(written) > digits_count(phone))
+        if (digits_count(outside_phone_without_fraction(written)) > digits_count(phone))
                 shown = outside_words(t->arena, written, VALUE_CHARACTERS_MIN);
         /* Isolate the number, or right-to-left text would reorder its groups of digits. */
         if (language_is_from_right(t->facts->language))

@@ -7,6 +7,7 @@
 #include "roster/person_label.h"
 #include "text/grapheme.h"
 #include "text/outside.h"
+#include "values/contact_address.h"
 
 enum {
         TITLE_CHARACTERS = 60,
@@ -215,12 +216,12 @@ static Wording page_make(WordingPage page, const Facts *facts)
 }
 
 /* Only what the template shows gets a button, and not a number or address that has just failed. A copy has none. */
-static void reach_put(Wording *wording, const Facts *facts, const Text *values)
+static void reach_put(Wording *wording, const Facts *facts, const Text *values, Arena *arena)
 {
         const Case *c = facts->c;
         if (!c || c->state == CASE_CLOSED || c->is_drill || !values[WORDING_TO_ACT].data)
                 return;
-        if (!contact_has_bounced(c, "phone"))
+        if (!contact_has_bounced(c, "phone") && phone_dialled(arena, values[WORDING_PHONE]).data)
                 wording->phone = if_contained(wording->body, values[WORDING_PHONE]);
         if (!contact_has_bounced(c, "email") && !wording->phone.data)
                 wording->email = if_contained(wording->body, values[WORDING_EMAIL]);
@@ -323,7 +324,7 @@ static Wording template_apply(const Facts *facts, const Mustache *template, bool
                 wording.table = table;
         if (facts->has_full_layout)
                 layout_quote_message(facts, arena, &wording);
-        reach_put(&wording, facts, page.values);
+        reach_put(&wording, facts, page.values, arena);
         button_put(&wording, facts, page.values);
         foot_put(&wording, facts, page.values, arena);
         return wording;

@@ -25,9 +25,10 @@ void page_contact_write(const CasePage *page, Response *response)
         const bool is_email_refused =
                 page->has_messages && by_email && (state == ADDRESS_BOUNCED || state == ADDRESS_INVALID);
         const bool is_email_dead = email.len > 0 && (is_email_reported || is_email_refused);
-        const bool offers_email = email.len > 0 && !is_email_dead && (phone.len == 0 || is_phone_dead);
+        const Text dialled = phone_dialled(arena, phone);
+        const bool offers_email = email.len > 0 && !is_email_dead && (dialled.len == 0 || is_phone_dead);
         json_members(
-                &p->q->json, J_TEXT("tel", phone_dialled(arena, phone)), J_TEXT("mailto", sink_mailto(arena, email)),
+                &p->q->json, J_TEXT("tel", dialled), J_TEXT("mailto", sink_mailto(arena, email)),
                 J_TEXT("mail_subject", page_mailto_subject_encoded(page)), J_BOOL("is_phone_dead", is_phone_dead),
                 J_BOOL("is_email_dead", is_email_dead), J_BOOL("can_report_email", email.len > 0 && !is_email_reported),
                 J_BOOL("offers_email", offers_email),

@@ -91,6 +91,26 @@ static size_t digits_count(Text text)
         return count;
 }
 
+/* People who separate groups of digits with dots use several, and their groups are short. */
+Text outside_phone_without_fraction(Text phone)
+{
+        enum {
+                WHOLE_DIGITS_MIN = 6
+        };
+        const char *dot = phone.len > 0 ? memchr(phone.data, '.', phone.len) : NULL;
+        if (!dot)
+                return phone;
+        const Text whole = { phone.data, (size_t)(dot - phone.data) };
+        for (size_t i = whole.len + 1; i < phone.len; i++)
+                if (phone.data[i] != '0')
+                        return phone;
+
+        size_t digits = 0;
+        while (digits < whole.len && char_is_digit(whole.data[whole.len - 1 - digits]))
+                digits++;
+        return digits >= WHOLE_DIGITS_MIN ? whole : phone;
+}
+
 /* From `at` on, without what separates it from the rest. */
 static Text number_at(Text text, size_t at)
 {
@@ -163,7 +183,7 @@ Text outside_phone(Arena *arena, Text text)
                 bool is_joined = (at > 0 && char_is_letter(plain.data[at - 1]) && char_is_digit(plain.data[at])) ||
                                  (char_is_letter(*after) && extension.len == 0);
                 if (!is_joined && digits_count(number) >= (has_words ? DIGITS_MIN_AMONG_WORDS : DIGITS_MIN))
-                        return arena_textf(arena, TEXT_F TEXT_F, TEXT_ARG(number), TEXT_ARG(extension));
+                        return arena_join(arena, outside_phone_without_fraction(number), extension);
                 at += number.len > 0 ? number.len - 1 : 0;
         }
         return TEXT_NONE;

@@ -5,6 +5,7 @@
 
 #include "base/buffer.h"
 #include "text/fold.h"
+#include "text/outside.h"
 #include "text/typography.h"
 
 enum {
@@ -138,6 +139,7 @@ Text search_normalize(Text text, Arena *arena)
 static Text phone_significant_digits(Text phone, Arena *arena)
 {
         Buffer b = buffer_in(arena);
+        phone = outside_phone_without_fraction(phone);
         for (size_t i = 0; i < phone.len; i++) {
                 const bool is_prefix = phone.data[i] == '0' && (b.len == 0 || phone.data[i - 1] == '(');
                 if (char_is_digit(phone.data[i]) && !is_prefix)

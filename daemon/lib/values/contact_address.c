@@ -75,9 +75,9 @@ static const NumberingPlan PLANS[] = {
         { "54 63 90 91 92 234", "0", 10, 10 },
         { "55 86", "0", 10, 11 },
         /* These countries have no trunk prefix. A leading zero, as in Italy, is dialled from abroad too. */
-        { "45 47 65 216 241 356 357 371 502 503 506 852 853 965 968 973 974", "", 8, 8 },
+        { "45 47 65 216 226 241 356 357 371 502 503 506 852 853 965 968 973 974", "", 8, 8 },
         { "354 372 507", "", 7, 8 },
-        { "34 48 56 242 351 420", "", 9, 9 },
+        { "34 48 56 242 351 420 992", "", 9, 9 },
         { "352", "", 8, 9 },
         { "30 52 57 225 229", "", 10, 10 },
         { "39 378", "", 9, 10 },
@@ -132,13 +132,13 @@ static Text e164_number_make(Text code, Text national, Arena *arena)
 }
 
 /* Normalises digits that start with a calling code. Drops the trunk prefix that people leave in, as in "+44 (0)20
- * ...". */
+ * ...". A prefix such as Russia's 8 also begins area codes, so it is dropped only from a number that is too long. */
 static Text international_number_normalise(Text digits, Arena *arena)
 {
         const Text code = leading_calling_code(digits);
         const NumberingPlan *plan = numbering_plan_or_default(code);
         Text national = text_from_offset(digits, code.len);
-        if (plan->trunk[0] == '0')
+        if (plan->trunk[0] == '0' || national.len > plan->digits_max)
                 (void)prefix_remove(&national, plan->trunk);
         return e164_number_make(code, national, arena);
 }
@@ -185,7 +185,7 @@ Text phone_normalise(Text typed, Text calling_code, Arena *arena)
 }
 
 /* "+49 (0)30 5550" has a zero for those who call from the country itself. */
-Text phone_dialled(Arena *arena, Text phone)
+Text phone_digits(Text phone, Arena *arena)
 {
         Text rest = outside_phone_first(outside_phone(arena, phone));
         Buffer b = buffer_in(arena);
@@ -197,6 +197,31 @@ Text phone_dialled(Arena *arena, Text phone)
                         buffer_put_char(&b, rest.data[i]);
         }
         return b.len > 0 ? buffer_text(&b) : TEXT_NONE;
+}
+
+Text phone_dialled(Arena *arena, Text phone)
+{
+        const Text first = outside_phone_first(outside_phone(arena, phone));
+        const Text international = phone_normalise(first, TEXT_NONE, arena);
+        if (international.data)
+                return international;
+        const Text digits = phone_digits(first, arena);
+        return text_starts(digits, TEXT("+")) ? TEXT_NONE : digits;
+}
+
+Text phone_key(Text typed, Text calling_code, Arena *arena)
+{
+        const Text number = phone_normalise(typed, calling_code, arena);
+        return number.data ? number : phone_digits(typed, arena);
+}
+
+Text phone_key_with_fraction(Text typed, Text calling_code, Arena *arena)
+{
+        const char *dot = typed.len > 0 ? memmem(typed.data, typed.len, ".0", 2) : NULL;
+        if (!dot)
+                return TEXT_NONE;
+        const Text whole = { typed.data, (size_t)(dot - typed.data) };
+        return phone_key(arena_join(arena, whole, text_from_offset(typed, whole.len + 1)), calling_code, arena);
 }
 
 bool calling_code_is_valid(Text text)
@@ -215,8 +240,11 @@ size_t phone_other_spellings(Text number, Text calling_code, Arena *arena, Text 
         const Text code = leading_calling_code(number), national = text_from_offset(number, code.len);
         const NumberingPlan *plan = numbering_plan_or_default(code), *home = numbering_plan_or_default(calling_code);
         size_t count = 0;
-        if (plan->trunk[0] == '0')
+        Text without_zero = national;
+        if (plan->trunk[0])
                 ret[count++] = arena_join(arena, TEXT("+"), code, text_from(plan->trunk), national);
+        else if (prefix_remove(&without_zero, "0") && !plan_allows_length(plan, without_zero))
+                ret[count++] = arena_join(arena, TEXT("+"), code, without_zero);
         if (home->exit)
                 ret[count++] = arena_join(arena, text_from(home->exit), number);
         if (!text_equal(code, calling_code))

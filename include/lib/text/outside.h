@@ -14,6 +14,8 @@ Text outside_name(Arena *arena, Text text, size_t characters);
 
 /* The first telephone number in it: digits, what people put between them, an extension. */
 Text outside_phone(Arena *arena, Text text);
+/* Removes the ".0" of a phone number that a data tool has stored as a floating-point number. */
+Text outside_phone_without_fraction(Text phone);
 Text outside_phone_first(Text phone); /* of that result, which may be several numbers: "020 7946 0958 / 07700 900123" */
 
 /* Returns an excerpt on one line, in quotation marks. */

@@ -14,13 +14,24 @@ Text email_normalise(Text typed, Arena *arena);
 Text phone_normalise(Text typed, Text calling_code, Arena *arena);
 bool calling_code_is_valid(Text text); /* A valid calling code looks like "+44". */
 
-/* "+55 51 5550 0101" as "+555155500101"; absent if it is none. */
+/* Returns what a call button dials for the first number in the text. An international number is normalised, and is
+ * TEXT_NONE if that fails. Any other number keeps its digits, because it is dialled in its own country. */
 Text phone_dialled(Arena *arena, Text phone);
+
+/* Customer IDs and hashes of opt-outs are derived from the following, so their results must stay the same. */
+
+/* Returns the first number's "+" and digits as they were typed, without a "(0)" after the calling code. */
+Text phone_digits(Text phone, Arena *arena);
+/* Returns the normalised number, or else its digits. */
+Text phone_key(Text typed, Text calling_code, Arena *arena);
+/* Returns the key that stored data may have for a number like "447700900123.0", with the fraction as further digits.
+ * Returns TEXT_NONE if the text has no ".0". */
+Text phone_key_with_fraction(Text typed, Text calling_code, Arena *arena);
 
 enum {
         PHONE_SPELLINGS_MAX = 4
 };
 
-/* Fills ret with other notations of a normalised number, such as its national form, which phone_normalise() would
- * turn into that number. Returns their count. */
+/* Fills ret with other notations under which a normalised number may be stored, such as its national form. Returns
+ * their count. */
 size_t phone_other_spellings(Text number, Text calling_code, Arena *arena, Text ret[static PHONE_SPELLINGS_MAX]);

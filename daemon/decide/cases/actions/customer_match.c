@@ -26,8 +26,7 @@ typedef struct CustomerScan {
 
 Text customer_phone_key(const Txn *tx, Text typed, Arena *arena)
 {
-        const Text number = phone_normalise(typed, tx->config->customers.calling_code, arena);
-        return number.data ? number : phone_dialled(arena, typed);
+        return phone_key(typed, tx->config->customers.calling_code, arena);
 }
 
 static bool scan_matches_phone(const CustomerScan *scan, Text phone)
@@ -142,12 +141,20 @@ int complaint_match_case_by_contact(Txn *tx, const StaffComplaint *complaint, Ca
 
 /* ---- a response after the complaint ------------------------------------------------------------------------------ */
 
+/* The stored ID may be older than the rules that now remove a fraction or a trunk prefix from the number. */
+static bool customer_id_is_phone(const Txn *tx, Text customer, Text phone)
+{
+        const Text keys[] = { customer_phone_key(tx, phone, tx->arena), phone_digits(phone, tx->arena),
+                              phone_key_with_fraction(phone, tx->config->customers.calling_code, tx->arena) };
+        return customer.len > 0 && text_is_among(customer, keys, COUNT_OF(keys));
+}
+
 /* Returns whether the case's customer ID was derived by customer_derive(). Any other ID was entered by staff, and
  * such a case matches only by its ID. */
 static bool has_derived_customer_id(const Txn *tx, const CurrentResponse *row)
 {
         return customer_is_address(row->customer) || text_starts(row->customer, TEXT(UNIQUE_ID_PREFIX)) ||
-               (row->phone.data && text_equal(row->customer, customer_phone_key(tx, row->phone, tx->arena)));
+               (row->phone.data && customer_id_is_phone(tx, row->customer, row->phone));
 }
 
 /* Returns whether the address is an office's shared mailbox, or a placeholder that people type when a form demands

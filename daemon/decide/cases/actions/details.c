@@ -36,7 +36,8 @@ static Text phone_parse(Text typed, Arena *arena)
 {
         const Text phone = outside_phone(arena, typed);
         const size_t digits = digit_count(phone);
-        const bool is_whole = digits >= digit_count(typed) && has_letters(phone) == has_letters(typed);
+        const size_t typed_digits = digit_count(outside_phone_without_fraction(typed));
+        const bool is_whole = digits >= typed_digits && has_letters(phone) == has_letters(typed);
         return is_whole && digits >= PHONE_DIGITS_MIN && digits <= PHONE_DIGITS_MAX ? phone : TEXT_NONE;
 }
 

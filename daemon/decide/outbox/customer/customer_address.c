@@ -15,6 +15,7 @@
 
 enum {
         HASH_DIGITS = 16,
+        LEGACY_SPELLINGS_MAX = PHONE_SPELLINGS_MAX + 1,
         KNOWN_DAYS = 90, /* how far back customer_last_messaged_case_or_zero() searches */
 };
 
@@ -61,12 +62,16 @@ static Text address_hash_with_key(const Txn *tx, Text key, Text address)
 }
 
 /* Lists the other spellings under which a phone number's hash may be stored, and returns their count. Release 0.4.0
- * hashed a number as it was written, and a hash cannot be converted. */
-static size_t phone_legacy_spellings(const Txn *tx, Text address, Text ret[static PHONE_SPELLINGS_MAX])
+ * hashed a number as it was written, releases up to 0.8.0 took the ".0" in `written` for a digit, and a hash cannot be
+ * converted. */
+static size_t phone_legacy_spellings(const Txn *tx, Text address, Text written, Text ret[static LEGACY_SPELLINGS_MAX])
 {
-        return address.data && !customer_channel_is_email(tx->config)
-                       ? phone_other_spellings(address, tx->config->customers.calling_code, tx->arena, ret)
-                       : 0;
+        const Text calling_code = tx->config->customers.calling_code;
+        if (!address.data || customer_channel_is_email(tx->config))
+                return 0;
+        const size_t count = phone_other_spellings(address, calling_code, tx->arena, ret);
+        ret[count] = phone_key_with_fraction(written, calling_code, tx->arena);
+        return ret[count].data ? count + 1 : count;
 }
 
 static bool address_is_suppressed(const Txn *tx, Text hash)
@@ -80,10 +85,10 @@ static bool address_is_suppressed(const Txn *tx, Text hash)
 
 /* Returns the address's hash. An address whose unsubscription is stored under an earlier spelling or key keeps that
  * hash. A database error is not reported here, since the caller gets it again when it looks the hash up. */
-Text address_stored_hash(const Txn *tx, Text address)
+static Text written_address_stored_hash(const Txn *tx, Text address, Text written)
 {
-        Text spellings[PHONE_SPELLINGS_MAX + 1] = { address };
-        const size_t count = 1 + phone_legacy_spellings(tx, address, spellings + 1);
+        Text spellings[LEGACY_SPELLINGS_MAX + 1] = { address };
+        const size_t count = 1 + phone_legacy_spellings(tx, address, written, spellings + 1);
         const Text current = address_hash_with_key(tx, session_reply_key(tx->session), address);
         for (Text keys = session_hash_keys(tx->session), key; text_split(&keys, ' ', &key);)
                 for (size_t i = count; i > 0; i--) {
@@ -94,16 +99,21 @@ Text address_stored_hash(const Txn *tx, Text address)
         return current;
 }
 
+Text address_stored_hash(const Txn *tx, Text address)
+{
+        return written_address_stored_hash(tx, address, TEXT_NONE);
+}
+
 bool customer_address_has_hash(const Txn *tx, const Subject *s, Text hash)
 {
-        Text spellings[PHONE_SPELLINGS_MAX + 3];
+        Text spellings[LEGACY_SPELLINGS_MAX + 3];
+        const Text phone = s->response ? response_text(s->response, FIELD_PHONE) : TEXT_NONE;
         const Text address = customer_address(tx->config, s->response, tx->arena);
-        size_t count = phone_legacy_spellings(tx, address, spellings);
+        size_t count = phone_legacy_spellings(tx, address, phone, spellings);
         if (s->response) { /* The link may date from another type of channel. */
-                const Text phone = response_text(s->response, FIELD_PHONE);
                 spellings[count++] = email_normalise(response_text(s->response, FIELD_EMAIL), tx->arena);
                 spellings[count++] = phone_normalise(phone, tx->config->customers.calling_code, tx->arena);
-                spellings[count++] = phone_dialled(tx->arena, phone);
+                spellings[count++] = phone_digits(phone, tx->arena);
         }
         for (size_t i = 0; i < count; i++)
                 for (Text keys = session_hash_keys(tx->session), key;
@@ -116,7 +126,9 @@ bool customer_address_has_hash(const Txn *tx, const Subject *s, Text hash)
 Text customer_current_address_hash(const Txn *tx, const Subject *s)
 {
         const Text address = customer_address(tx->config, s->response, tx->arena);
-        return address.data ? address_stored_hash(tx, address) : TEXT_NONE;
+        if (!address.data)
+                return TEXT_NONE;
+        return written_address_stored_hash(tx, address, response_text(s->response, FIELD_PHONE));
 }
 
 /* Such addresses get no messages, because a rep who entered their own would get the customer's link. */
@@ -156,9 +168,9 @@ int customer_address_state_by_hash(const Txn *tx, Text address_hash, AddressStat
         return MIN_OF(count, 0);
 }
 
-static int address_state_for_person(const Txn *tx, const Subject *s, Text address, AddressState *ret)
+static int address_state_for_person(const Txn *tx, const Subject *s, AddressState *ret)
 {
-        int r = customer_address_state_by_hash(tx, address_stored_hash(tx, address), ret);
+        int r = customer_address_state_by_hash(tx, customer_current_address_hash(tx, s), ret);
         if (r < 0 || address_is_opted_out(*ret) || !tx->config->customers.channel)
                 return r;
         r = opt_out_applies_to_person(tx, s);
@@ -172,7 +184,7 @@ int customer_address_state(const Txn *tx, const Subject *s, AddressState *ret)
         const Text address = customer_address(tx->config, s->response, tx->arena);
         if (address.data &&
             !((s->c.is_corrected || s->response->entered_by.data) && customer_address_is_staffs(tx, address)))
-                return address_state_for_person(tx, s, address, ret);
+                return address_state_for_person(tx, s, ret);
         *ret = address.data ? ADDRESS_OF_STAFF : ADDRESS_INVALID;
         return 0;
 }
