@@ -21,6 +21,7 @@
 #include "parts.h"
 #include "service/volume_watch.h"
 #include "store/dead_letters.h"
+#include "web/base_path.h"
 
 static const uint64_t TICK_US = 900 * 1000,
                       TICK_STOPPING_US = 20 * 1000; /* the loop adds up to a quarter: see on_tick */
@@ -617,12 +618,20 @@ static void on_starting(void *userdata UNUSED, WebRequest *r)
         web_answer(r, 503, WEB_PLAIN, TEXT("The service is starting. Please try again in a minute.\n"), NULL);
 }
 
+static Text request_path_map(void *userdata, const Web *web, Text path)
+{
+        const Service *s = userdata;
+        return base_path_remove(s->config, web, path);
+}
+
 static int pages_listen(Service *s)
 {
         static const WebRoute STARTING[] = { { "/", .takes_posts = true, .answer = on_starting }, { NULL } };
         if (s->pages || !s->own->web.listen.data)
                 return 0;
         const int r = web_new(s->event, s->own->web.listen, &s->own->web.certificate, STARTING, NULL, &s->pages);
+        if (r >= 0)
+                web_set_path_map(s->pages, request_path_map, s);
         if (r >= 0 && s->own->web.proxy.family != AF_UNSPEC)
                 web_set_proxy(s->pages, &s->own->web.proxy);
         if (r >= 0 && !s->own->intake_listen.data)
@@ -635,6 +644,8 @@ static int intake_listen(Service *s)
         if (s->intake_web || !s->own->intake_listen.data)
                 return 0;
         const int r = web_new(s->event, s->own->intake_listen, NULL, WEBHOOK_ROUTES, s->webhooks, &s->intake_web);
+        if (r >= 0)
+                web_set_path_map(s->intake_web, request_path_map, s);
         if (r >= 0 && s->own->intake_proxy.family != AF_UNSPEC)
                 web_set_proxy(s->intake_web, &s->own->intake_proxy);
         return r;

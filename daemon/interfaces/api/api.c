@@ -3,6 +3,7 @@
 #include "api_token.h"
 #include "base/clock.h"
 #include "commands/action_json.h"
+#include "web/base_path.h"
 #include "web/problem.h"
 
 #define JSON "application/json"
@@ -200,7 +201,7 @@ void api_answer(void *userdata, WebRequest *r)
 {
         const Backend *backend = userdata;
         if (text_is(r->path, "openapi.json") && !r->is_post) {
-                web_answer(r, 200, JSON, openapi_text(r->arena), NULL);
+                web_answer(r, 200, JSON, openapi_text(base_path_of((*backend->config)->web.url), r->arena), NULL);
                 return;
         }
         ApiVisit *v = arena_new_of(r->arena, ApiVisit);

@@ -225,12 +225,14 @@ static void action_schema_write(JsonWriter *w)
         json_close(w, '}');
 }
 
-Text openapi_text(Arena *arena)
+Text openapi_text(Text base_path, Arena *arena)
 {
         Buffer b = buffer_in(arena);
         JsonWriter w = json_writer(&b);
-        buffer_put_literal(&b, "{\"openapi\":\"3.1.0\",\"info\":{\"title\":\"closedloopd\",\"version\":\"1\"},"
-                               "\"servers\":[{\"url\":\"/v1\"}],\"security\":[{\"token\":[]}],\"paths\":{");
+        buffer_putf(&b,
+                    "{\"openapi\":\"3.1.0\",\"info\":{\"title\":\"closedloopd\",\"version\":\"1\"},"
+                    "\"servers\":[{\"url\":\"" TEXT_F "/v1\"}],\"security\":[{\"token\":[]}],\"paths\":{",
+                    TEXT_ARG(base_path));
         EACH_COMMAND (c)
                 /* All actions share one path, which is written for the first action. */
                 if (c->route.path || c->id == 0)

@@ -8,6 +8,7 @@
 #include "config/syntax.h"
 #include "text/sink.h"
 #include "visit.h"
+#include "web/base_path.h"
 
 enum {
         LOGIN_HOURS = 12,
@@ -29,17 +30,12 @@ static bool site_uses_https(const Visit *v)
         return text_starts(v->config->web.url, TEXT("https:"));
 }
 
-static Text site_path_prefix(const Visit *v)
-{
-        return text_from_offset(v->config->web.url, url_origin(v->config->web.url).len);
-}
-
 /* Returns the cookie's name, with the prefix "__Host-" where possible. Browsers do not let other subdomains set a
  * cookie with that prefix. */
 static const char *cookie_name(const Visit *v, const char *name)
 {
         return arena_textf(v->request->arena, "%s%s",
-                           site_uses_https(v) && site_path_prefix(v).len == 0 ? "__Host-" : "", name)
+                           site_uses_https(v) && base_path_of(v->config->web.url).len == 0 ? "__Host-" : "", name)
                 .data;
 }
 
@@ -56,7 +52,7 @@ static void cookie_set(Visit *v, const char *name, Text value, int seconds)
 {
         const Text cookie =
                 arena_textf(v->request->arena, "%s=" TEXT_F "; Path=" TEXT_F "/; Max-Age=%d; HttpOnly; SameSite=Lax%s",
-                            cookie_name(v, name), TEXT_ARG(value), TEXT_ARG(site_path_prefix(v)), seconds,
+                            cookie_name(v, name), TEXT_ARG(value), TEXT_ARG(base_path_of(v->config->web.url)), seconds,
                             site_uses_https(v) ? "; Secure" : "");
         visit_header_add(v, "Set-Cookie", cookie.data);
 }

@@ -54,6 +54,8 @@ struct Web {
         const WebRoute *routes, *mounted;
         void *userdata, *mounted_userdata;
         bool (*admits)(void *userdata, const WebRequest *r); /* NULL: every request */
+        WebPathMap *path_map;                                /* NULL: paths are routed as they came */
+        void *path_map_userdata;
         struct MHD_Daemon *http;
         sd_event *event;
         sd_event_source *io, *timer;
@@ -296,7 +298,7 @@ static void place_clear(Web *web, const Client *newest)
 
 /* ---- requests --------------------------------------------------------------------------------------------------- */
 
-static const WebRoute *route_find(const Web *web, Text path)
+const WebRoute *web_route_find(const Web *web, Text path)
 {
         if (web->mounted && text_starts(path, text_from(web->mounted->path)))
                 return web->mounted;
@@ -306,6 +308,30 @@ static const WebRoute *route_find(const Web *web, Text path)
                         return route;
         }
         return NULL;
+}
+
+/* The pages' links are relative, so "/loop" must become "/loop/". */
+static void on_missing_slash(void *userdata UNUSED, WebRequest *r)
+{
+        const Text query = r->query.len > 0 ? arena_join(r->arena, TEXT("?"), r->query) : TEXT_NONE;
+        const Text location = arena_join(r->arena, r->path, TEXT("/"), query);
+        const char *const headers[] = { MHD_HTTP_HEADER_LOCATION, location.data, NULL };
+        web_answer(r, MHD_HTTP_TEMPORARY_REDIRECT, WEB_PLAIN, TEXT(""), headers);
+}
+
+/* Sets the request's route, and removes from its path what led there. */
+static void request_route(const Web *web, WebExchange *r)
+{
+        static const WebRoute MISSING_SLASH = { "", true, on_missing_slash };
+        const Text path = web->path_map ? web->path_map(web->path_map_userdata, web, r->seen.path) : r->seen.path;
+        if (path.len == 0 && r->seen.path.len > 0) {
+                r->route = &MISSING_SLASH;
+                return;
+        }
+        r->route = web_route_find(web, path);
+        if (r->route && !r->route->is_public && web->admits && !web->admits(web->userdata, &r->seen))
+                r->route = NULL;
+        r->seen.path = text_from_offset(path, r->route ? strlen(r->route->path) : 0);
 }
 
 #define TOO_LATE "This is taking too long. Please try again in a minute.\n"
@@ -324,10 +350,7 @@ static void request_begin(Web *web, WebExchange *r, const char *method)
 {
         const char *words = NULL;
         request_read_headers(r);
-        r->route = route_find(web, r->seen.path);
-        if (r->route && !r->route->is_public && web->admits && !web->admits(web->userdata, &r->seen))
-                r->route = NULL;
-        r->seen.path = text_from_offset(r->seen.path, r->route ? strlen(r->route->path) : 0);
+        request_route(web, r);
         r->seen.is_post = strcmp(method, MHD_HTTP_METHOD_POST) == 0;
         r->seen.is_head = strcmp(method, MHD_HTTP_METHOD_HEAD) == 0;
         r->userdata = web->mounted && r->route == web->mounted ? web->mounted_userdata : web->userdata;
@@ -706,6 +729,12 @@ void web_set_routes(Web *web, const WebRoute *routes, void *userdata)
 void web_set_gate(Web *web, bool (*admits)(void *userdata, const WebRequest *r))
 {
         web->admits = admits;
+}
+
+void web_set_path_map(Web *web, WebPathMap *map, void *userdata)
+{
+        web->path_map = map;
+        web->path_map_userdata = userdata;
 }
 
 void web_mount(Web *web, const WebRoute *route, void *userdata)

@@ -12,5 +12,5 @@ enum { API_ROWS_MAX = 200 };
 
 void api_answer(void *userdata, WebRequest *r);
 void api_query_read(Request *q, const Command *command, int64_t number, Text query); /* number: of the path; 0: none */
-Text openapi_text(Arena *arena);
+Text openapi_text(Text base_path, Arena *arena); /* base_path: that of web.url, such as "/loop" */
 bool api_is_in_path(const Parameter *p); /* it is the {number} of its route */

@@ -97,6 +97,14 @@ void web_set_routes(Web *web, const WebRoute *routes, void *userdata); /* for re
 /* A request that this does not admit finds only the public routes. It gets the userdata of web_set_routes(). */
 void web_set_gate(Web *web, bool (*admits)(void *userdata, const WebRequest *r));
 
+/* Returns the route for the path, or NULL. */
+const WebRoute *web_route_find(const Web *web, Text path);
+
+/* Returns the end of the path by which the request is routed. If that is empty, the client is redirected to the same
+ * path with a "/" appended. */
+typedef Text WebPathMap(void *userdata, const Web *web, Text path);
+void web_set_path_map(Web *web, WebPathMap *map, void *userdata);
+
 /* One more route, with its own userdata; it is tried first. */
 void web_mount(Web *web, const WebRoute *route, void *userdata);
 

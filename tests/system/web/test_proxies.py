@@ -64,7 +64,7 @@ class Oauth2Proxy(BaseHTTPRequestHandler):
             status, headers = (202, {HEADER: f"{cookies['session']}@example.com"}) if "session" in cookies else (401, {})
         elif "provider" in cookies:
             tokens = "" if "\nsession_cookie_minimal = true\n" in examples("toml") else "; tokens=" + "x" * 4600
-            status, headers = 302, {"Set-Cookie": f"session={cookies['provider']}{tokens}", "Location": "/"}
+            status, headers = 302, {"Set-Cookie": f"session={cookies['provider']}{tokens}", "Location": self.path.partition("?rd=")[2] or "/"}
         else:
             status, headers = (200, {}) if self.path == "/oauth2/provider" else (302, {"Location": "/oauth2/provider"})
         self.send_response(status)
