@@ -401,18 +401,14 @@ static int possible_phone_rank(const Detector *d, const SampleLeaf *leaf, FieldI
         return 1 + holds_phone_numbers(d, leaf);
 }
 
-static bool holds_names(const Detector *d, const SampleLeaf *leaf)
+static bool holds_mostly_words(const SampleLeaf *leaf)
 {
-        return varies_by_person(d, leaf) &&
-               !count_is_majority_of_values(leaf, leaf->sentences + leaf->numbers + leaf->times + leaf->addresses);
+        return !count_is_majority_of_values(leaf, leaf->sentences + leaf->numbers + leaf->times + leaf->addresses);
 }
 
-/* Returns true if the name ends with a word for the customer and one of `endings`, as "Contact first name" does, and
- * the values are names. */
-static bool is_customers_name(const Detector *d, const SampleLeaf *leaf, const char *endings)
+/* Returns true if the name ends with a word for the customer and one of `endings`, as "Contact first name" does. */
+static bool is_called_customers_name(const Detector *d, const SampleLeaf *leaf, const char *endings)
 {
-        if (leaf->owner == REFERENT_STAFF || leaf->owner == REFERENT_SURVEY)
-                return false;
         for (Text rest = text_from(endings), ending; text_split(&rest, '|', &ending);) {
                 if (!text_ends(leaf->words, arena_join(d->arena, TEXT(" "), ending, TEXT(" "))))
                         continue;
@@ -420,20 +416,29 @@ static bool is_customers_name(const Detector *d, const SampleLeaf *leaf, const c
                 const bool names_customer =
                         words_referent(words_last(before)) == REFERENT_PERSON || words_have(words_last(before), "your");
                 if (names_customer && words_referent(words_without_last(before)) != REFERENT_STAFF)
-                        return holds_names(d, leaf);
+                        return true;
         }
         return false;
+}
+
+/* Many customers share a first or last name, so it need not vary as much as a full name. */
+static bool may_be_name_part(const SampleLeaf *leaf)
+{
+        return !leaf->is_label && leaf->filled > 0 && leaf->owner != REFERENT_STAFF && !leaf_is_constant(leaf);
 }
 
 /* Finds a first or last name: by its whole name, or else by its words. */
 static const SampleLeaf *name_part_find(const Detector *d, const char *whole_names, const char *endings)
 {
-        const ResponseSample *s = d->sample;
-        const SampleLeaf *found = sample_find_non_staff_leaf(s, whole_names);
-        for (const SampleLeaf *leaf = s->leaves; !found && leaf < s->leaves + s->leaf_count; leaf++)
-                if (!leaf->is_label && leaf->filled > 0 && is_customers_name(d, leaf, endings))
-                        found = leaf;
-        return found;
+        const SampleLeaf *first = d->sample->leaves, *end = first + d->sample->leaf_count;
+        for (Text rest = text_from(whole_names), name; text_split(&rest, '|', &name);)
+                for (const SampleLeaf *leaf = first; leaf < end; leaf++)
+                        if (may_be_name_part(leaf) && csv_heading_equal(leaf->name, name))
+                                return leaf;
+        for (const SampleLeaf *leaf = first; leaf < end; leaf++)
+                if (may_be_name_part(leaf) && is_called_customers_name(d, leaf, endings) && holds_mostly_words(leaf))
+                        return leaf;
+        return NULL;
 }
 
 static int full_name_rank(const Detector *d, const SampleLeaf *leaf, FieldId field)
@@ -445,13 +450,38 @@ static int full_name_rank(const Detector *d, const SampleLeaf *leaf, FieldId fie
                 return TIER + named;
         const bool is_asked = words_have(arena_join(d->arena, leaf->words, leaf->about), "your name|your full name") ||
                               words_have(leaf->about, "full name");
-        return (is_asked && holds_names(d, leaf)) || is_customers_name(d, leaf, "name|full name|fullname") ? TIER : 0;
+        if (!is_asked && !is_called_customers_name(d, leaf, "name|full name|fullname"))
+                return 0;
+        return varies_by_person(d, leaf) && holds_mostly_words(leaf) ? TIER : 0;
 }
 
 static int simple_field_rank(const Detector *d, const SampleLeaf *leaf, FieldId field)
 {
         const int rank = leaf->owner == REFERENT_STAFF ? 0 : name_rank(d, leaf, field);
         return rank > 0 ? TIER + rank : 0;
+}
+
+/* Many platforms name their own client, the company that runs the survey, in every record. */
+bool leaf_may_name_own_company(const ResponseSample *s, const SampleLeaf *leaf)
+{
+        return leaf->distinct == 1 && leaf->filled > 1 && leaf->filled * 2 > s->count;
+}
+
+static int account_rank(const Detector *d, const SampleLeaf *leaf, FieldId field)
+{
+        return leaf_may_name_own_company(d->sample, leaf) ? 0 : simple_field_rank(d, leaf, field);
+}
+
+static void account_detect(Detector *d)
+{
+        int rank;
+        const SampleLeaf *account = d->found.fields[FIELD_ACCOUNT] =
+                best_ranked_leaf(d, account_rank, FIELD_ACCOUNT, &rank);
+        if (!account)
+                d->found.constant_account = best_ranked_leaf(d, simple_field_rank, FIELD_ACCOUNT, &rank);
+        else if (d->sample->count == 1 && account->owner != REFERENT_PERSON)
+                d->found.doubts[FIELD_ACCOUNT] = "one record does not show whether it is the customer's company or "
+                                                 "your own. If it is yours, use --account none";
 }
 
 static void contact_details_detect(Detector *d)
@@ -749,8 +779,8 @@ static void ignored_statuses_detect(Detector *d)
 
 Detection fields_detect(const ResponseSample *s, const SampleLeaf *score, WallTime now, bool is_for_alerts)
 {
-        static const FieldId PLAIN[] = { FIELD_ACCOUNT,  FIELD_TERRITORY,  FIELD_DEPARTMENT,
-                                         FIELD_LANGUAGE, FIELD_TOUCHPOINT, FIELD_CONTACT_ME };
+        static const FieldId PLAIN[] = { FIELD_TERRITORY, FIELD_DEPARTMENT, FIELD_LANGUAGE, FIELD_TOUCHPOINT,
+                                         FIELD_CONTACT_ME };
         Detector d = { s, s->arena, score, now, is_for_alerts };
         customer_and_email_detect(&d);
         response_id_detect(&d);
@@ -760,6 +790,7 @@ Detection fields_detect(const ResponseSample *s, const SampleLeaf *score, WallTi
                                                       FIELD_SUBMITTED, &(int){ 0 });
         for (size_t i = 0; i < COUNT_OF(PLAIN); i++)
                 d.found.fields[PLAIN[i]] = best_ranked_leaf(&d, simple_field_rank, PLAIN[i], &(int){ 0 });
+        account_detect(&d);
         contact_details_detect(&d);
         d.found.test_flag = sample_find_non_staff_leaf(s, "is test|is test data|test mode|is preview");
         d.found.channel = sample_find_non_staff_leaf(s, "distribution channel|collection mode");

@@ -210,15 +210,17 @@ static void alert_and_routing_warnings_add(Previewer *x, const SourcePlan *plan)
 
 static void doubts_warn(Previewer *x, const SourcePlan *plan)
 {
-        static const char *const OPTIONS[] = {
-                [FIELD_ID] = "id", [FIELD_SUBMITTED] = "time", [FIELD_CUSTOMER] = "customer"
-        };
+        static const char *const OPTIONS[] = { [FIELD_ID] = "id",
+                                               [FIELD_SUBMITTED] = "time",
+                                               [FIELD_CUSTOMER] = "customer",
+                                               [FIELD_ACCOUNT] = "account" };
         const ScoreChoice *score = plan->scores;
         Buffer *b = &x->p.warnings;
         for (FieldId field = 0; field < (FieldId)COUNT_OF(OPTIONS); field++) {
                 const FieldPlace *place = x->source->place_of[field];
                 const char *doubt = plan->chosen[field] ? NULL : plan->detected.doubts[field];
-                if (doubt && place && text_equal(place->paths->text, plan->detected.fields[field]->path))
+                const SampleLeaf *detected = plan->detected.fields[field];
+                if (doubt && place && detected && text_equal(place->paths->text, detected->path))
                         buffer_putf(b, "please check --%s " TEXT_F ": %s\n", OPTIONS[field],
                                     TEXT_ARG(place->paths->text), doubt);
         }

@@ -214,7 +214,7 @@ static const SampleLeaf *account_column_find(const ResponseSample *s, const Sour
                                                                  "nome|de|du|da|la|l|اسم");
                 if (!is_named && leaf != plan->detected.fields[FIELD_ACCOUNT])
                         continue;
-                if (leaf->owner == REFERENT_STAFF || leaf->filled == 0 || leaf_is_constant(leaf))
+                if (leaf->owner == REFERENT_STAFF || leaf->filled == 0 || leaf_may_name_own_company(s, leaf))
                         continue;
                 const bool is_yes_or_no =
                         leaf->numbers == 0 && leaf->distinct <= 2 && flag_parse(leaf->example, &(bool){ false });

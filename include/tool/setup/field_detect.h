@@ -10,6 +10,7 @@ typedef struct Detection {
         const char *doubts[FIELD_KNOWN_MAX];       /* The reason why a field may be wrong; NULL if it is certain. */
         const SampleLeaf *first_name, *last_name;
         const SampleLeaf *possible_phone; /* If no phone number was found, a field whose name suggests one. */
+        const SampleLeaf *constant_account; /* If no account was found, one that was left out because it never varies. */
         const SampleLeaf *other_time; /* If no submission time was found, another time field that would do for a trend. */
         LeafList comments;
         /* The subset of `comments` that was chosen by content, because the heading asks for no comment. */
@@ -28,6 +29,9 @@ Detection fields_detect(const ResponseSample *s, const SampleLeaf *score, WallTi
 /* Returns true if the field has at least three values, mostly of a word or two and without praise or complaints,
  * such as a gender, a job title or a town. */
 bool leaf_holds_short_labels(const ResponseSample *s, const SampleLeaf *leaf);
+
+/* Returns true if most responses have the same value in the field, and none has another. */
+bool leaf_may_name_own_company(const ResponseSample *s, const SampleLeaf *leaf);
 
 /* Returns the path of the array of responses in records that hold several, or TEXT_NONE if each record is one
  * response. */

@@ -95,6 +95,12 @@ void init_source_notes_print(const InitRun *x)
                 fprintf(x->prompt.out,
                         "No phone number was found. If %s is the customer's number, map it with --phone.\n",
                         phone->path.data);
+        const SampleLeaf *account = x->source.chosen[FIELD_ACCOUNT] ? NULL : x->source.detected.constant_account;
+        if (account && !x->loaded->place_of[FIELD_ACCOUNT])
+                fprintf(x->prompt.out,
+                        "The field %s never varies, so it may name your own company and is not used.\n"
+                        "If it is the customer's company, map it with --account.\n",
+                        leaf_path_with_example(x->q->arena, account));
         if (!x->loaded->place_of[FIELD_ID])
                 fprintf(x->prompt.out, "No response ID was found (--id), so duplicates are not detected.\n");
         const bool lacks_id = !x->loaded->place_of[FIELD_ID] || !x->loaded->place_of[FIELD_CUSTOMER] ||
