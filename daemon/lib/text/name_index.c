@@ -45,6 +45,11 @@ Text name_key(Arena *arena, Text name)
 
 bool names_match(Text a, Text b)
 {
+        /* Making keys is slow, and an answer is compared with each label of its scale. */
+        const bool start_with_letters =
+                a.len > 0 && b.len > 0 && char_is_letter(a.data[0]) && char_is_letter(b.data[0]);
+        if (start_with_letters && char_lower(a.data[0]) != char_lower(b.data[0]))
+                return false;
         CLEANUP(arena_freep) Arena *scratch = arena_new(SCRATCH_BYTES);
         return text_equal(name_key(scratch, a), name_key(scratch, b));
 }
