@@ -2,8 +2,10 @@
 
 #include <math.h>
 
+#include "detect/answer_columns.h"
 #include "detect/scale_wording.h"
 #include "detect/tone.h"
+#include "detect/verbal_scale.h"
 #include "files/field_guess.h"
 #include "text/name_index.h"
 #include "values/number.h"
@@ -13,49 +15,6 @@ enum {
         SOME_VALUES = 5,      /* If this many values are all 5 or less, the scale is unlikely to go up to 10. */
         MANY_VALUES = 20,     /* This many values outweigh the wording of a question. */
         SCALE_END_MAX = 1000, /* The largest absolute value for an end of a scale that the user types. */
-};
-
-static const struct {
-        const char *labels;
-        bool is_score; /* These labels identify a score, whatever the field's name. */
-} VERBAL_SCALES[] = {
-        { "very dissatisfied,extremely dissatisfied,highly dissatisfied,very unsatisfied,not at all satisfied,"
-          "not satisfied at all|dissatisfied,somewhat dissatisfied,unsatisfied,not very satisfied,not so satisfied,"
-          "not satisfied|neutral,neither satisfied nor dissatisfied|"
-          "satisfied,somewhat satisfied|very satisfied,extremely satisfied,highly satisfied",
-          true },
-        { "very poor,terrible|poor|neither good nor poor,fair,average|good|very good,excellent", true },
-        { "extremely unlikely,very unlikely,not at all likely|unlikely,not very likely,not so likely|"
-          "neither likely nor unlikely,neutral|likely|"
-          "extremely likely,very likely",
-          true },
-        { "sehr unzufrieden,gar nicht zufrieden,überhaupt nicht zufrieden|"
-          "unzufrieden,eher unzufrieden,weniger zufrieden,wenig zufrieden,nicht zufrieden,nicht sehr zufrieden|"
-          "neutral,teils/teils,weder noch|zufrieden,eher zufrieden|"
-          "sehr zufrieden",
-          true },
-        { "très insatisfait,pas du tout satisfait|insatisfait,plutôt insatisfait,peu satisfait,pas très satisfait,"
-          "pas satisfait|neutre|"
-          "satisfait,plutôt satisfait|très satisfait",
-          true },
-        { "muy insatisfecho,nada satisfecho|insatisfecho,poco satisfecho|neutral,indiferente,regular|"
-          "satisfecho|muy satisfecho",
-          true },
-        { "muito insatisfeito,nada satisfeito|insatisfeito,pouco satisfeito|neutro,indiferente,regular|"
-          "satisfeito|muito satisfeito",
-          true },
-        { "غير راض جدا,غير راض إطلاقا,غير راض على الإطلاق,غير راضٍ جدًا,غير راضٍ إطلاقًا,غير راضٍ على الإطلاق|"
-          "غير راض,غير راضٍ|محايد|راض,راضٍ|راض جدا,راضٍ جدًا",
-          true },
-        { "sehr schlecht|schlecht|mittel,mittelmäßig|gut|sehr gut,ausgezeichnet" },
-        { "très mauvais,très mauvaise|mauvais,mauvaise|moyen,moyenne|bien,bon,bonne|très bien,très bon,très "
-          "bonne,excellent,excellente" },
-        { "muy malo,muy mala,pésimo,pésima|malo,mala|regular|bueno,buena|muy bueno,muy buena,excelente" },
-        { "muito ruim,péssimo,péssima|ruim,mau|regular|bom,boa|muito bom,muito boa,ótimo,ótima,excelente" },
-        { "very unhappy|unhappy|neutral|happy|very happy" },
-        { "bad,not good,negative|okay,ok,neutral|good,great,positive" },
-        { "very bad,very poor,terrible,horrible,awful|bad,poor|okay,ok,fair,average,neutral|good|"
-          "very good,great,excellent" },
 };
 
 /* ---- Values ---- */
@@ -119,48 +78,6 @@ static bool holds_nps_groups(const SampleLeaf *leaf, const ScoreValues *v)
         return v->count >= MANY_VALUES && values_count_between(v, 1, 3) == v->count;
 }
 
-/* Returns the position of the value among the scale's labels, counted from 1, or 0 if it matches none. */
-static int label_position_or_zero(Text value, const char *labels)
-{
-        int number = 1;
-        for (Text points = text_from(labels), point; text_split(&points, '|', &point); number++)
-                for (Text label; text_split(&point, ',', &label);)
-                        if (value.len > 0 && value.len < PLAIN_BYTES && names_match(label, value))
-                                return number;
-        return 0;
-}
-
-/* Returns the index of the entry of VERBAL_SCALES that matches the most values, or -1 if none matches more than
- * half. */
-static int verbal_scale_find(const ResponseSample *s, const SampleLeaf *leaf)
-{
-        if (leaf->distinct > MANY_VALUES)
-                return -1;
-        /* Matching a label is slow, so each distinct value is looked up once. */
-        Text values[SAMPLE_RESPONSES_MAX];
-        size_t uses[SAMPLE_RESPONSES_MAX] = { 0 }, distinct = 0;
-        for (size_t i = 0; i < s->count; i++) {
-                size_t at = 0;
-                while (at < distinct && !text_equal(values[at], leaf->values[i]))
-                        at++;
-                if (at == distinct)
-                        values[distinct++] = leaf->values[i];
-                uses[at]++;
-        }
-
-        size_t most = leaf->filled / 2;
-        int found = -1;
-        for (size_t j = 0; j < COUNT_OF(VERBAL_SCALES); j++) {
-                size_t count = 0;
-                for (size_t i = 0; i < distinct; i++)
-                        count += label_position_or_zero(values[i], VERBAL_SCALES[j].labels) > 0 ? uses[i] : 0;
-                if (count > most)
-                        found = (int)j;
-                most = MAX_OF(most, count);
-        }
-        return found;
-}
-
 /* Some exports write the label in place of the number at either end of a scale: "Not at all likely", 1 ... 9, "Extremely
  * likely". Each end has one word or none. */
 typedef struct EndWords {
@@ -191,7 +108,7 @@ static bool leaf_is_on_numeric_scale(const ResponseSample *s, const SampleLeaf *
         if (count_is_majority_of_values(leaf, leaf->numbers))
                 return true;
         const EndWords ends = end_words_find(s, leaf);
-        return ends.counts[0] + ends.counts[1] > 0 && (leaf->highest > 5 || verbal_scale_find(s, leaf) < 0);
+        return ends.counts[0] + ends.counts[1] > 0 && (leaf->highest > 5 || !verbal_scale_find(s, leaf));
 }
 
 /* ---- Names ---- */
@@ -287,10 +204,10 @@ static ScoreRank score_rank(const ResponseSample *s, const SampleLeaf *leaf)
         const FieldId kind = score_kind(leaf);
         const bool is_named = kind != FIELD_KNOWN_MAX || has_score_keyword(leaf);
         if (!leaf_is_on_numeric_scale(s, leaf)) {
-                const int scale = verbal_scale_find(s, leaf);
-                if (scale < 0)
+                const VerbalScale *scale = verbal_scale_find(s, leaf);
+                if (!scale)
                         return RANK_NONE;
-                return is_named || VERBAL_SCALES[scale].is_score ? RANK_NAMED : RANK_POSSIBLE;
+                return is_named || verbal_scale_identifies_score(scale) ? RANK_NAMED : RANK_POSSIBLE;
         }
         const ScoreValues v = score_histogram_build(s, leaf);
         if (!is_named)
@@ -343,12 +260,31 @@ static bool is_score_by_values(const ResponseSample *s, const SampleLeaf *leaf)
         return words_have(words_first(leaf->words), "q|qid|question|answer|value") || text_is(leaf->parent, "data");
 }
 
+bool score_is_nearly_empty(const ResponseSample *s, const SampleLeaf *leaf)
+{
+        return leaf->filled < MANY_VALUES && leaf->filled * 5 < s->count;
+}
+
+/* Returns true if the only candidate can be used without asking. It may just rate a detail, if the main question is
+ * spread over several columns. */
+static bool candidate_is_certain(const ResponseSample *s, const SampleLeaf *leaf, bool is_named)
+{
+        if (score_is_nearly_empty(s, leaf))
+                return false;
+        const Text spread = answer_columns_first_question(s);
+        if (spread.data && score_kind(leaf) == FIELD_KNOWN_MAX && !text_equal(leaf->name, spread))
+                return false;
+        return is_named || is_score_by_values(s, leaf);
+}
+
 ScoreCandidates score_candidates(const ResponseSample *s)
 {
         ScoreRank *ranks = arena_array(s->arena, ScoreRank, s->leaf_count + 1), best = RANK_POSSIBLE;
         ScoreCandidates found = { 0 };
         for (size_t i = 0; i < s->leaf_count; i++) {
                 ranks[i] = score_rank(s, &s->leaves[i]);
+                if (ranks[i] > RANK_NONE && answer_columns_question(s, &s->leaves[i]).data)
+                        ranks[i] = RANK_NONE;
                 best = MAX_OF(best, ranks[i]);
         }
         for (size_t i = 0; i < s->leaf_count; i++) {
@@ -357,7 +293,7 @@ ScoreCandidates score_candidates(const ResponseSample *s)
                         candidate_add_unless_duplicate(s, &found.leaves, leaf);
         }
         found.is_named = best >= RANK_NAMED;
-        found.is_certain = found.leaves.count == 1 && (found.is_named || is_score_by_values(s, found.leaves.items[0]));
+        found.is_certain = found.leaves.count == 1 && candidate_is_certain(s, found.leaves.items[0], found.is_named);
         return found;
 }
 
@@ -367,7 +303,7 @@ static int leaf_rank_by_values(const ResponseSample *s, const SampleLeaf *leaf)
 {
         const ScoreValues v = score_histogram_build(s, leaf);
         if (!count_is_majority_of_values(leaf, leaf->numbers))
-                return verbal_scale_find(s, leaf) >= 0 ? 1 : 3;
+                return verbal_scale_find(s, leaf) ? 1 : 3;
         if (values_count_between(&v, 0, 10) * 10 < v.count * 9 || leaf->distinct < 3)
                 return 3;
         if (values_count_between(&v, 9, 10) > 0 && values_count_between(&v, 6, 8) > 0)
@@ -407,6 +343,8 @@ LeafList score_menu_leaves(const ResponseSample *s, ScoreCandidates candidates)
         LeafList by_order[3 * 4] = { 0 }, sorted = { 0 };
         for (size_t i = 0; i < all.count; i++) {
                 const SampleLeaf *leaf = all.items[i];
+                if (answer_columns_question(s, leaf).data)
+                        continue;
                 int group = 2;
                 if (candidates.is_named && leaves_have(candidates.leaves, leaf))
                         group = 0;
@@ -430,6 +368,15 @@ void score_menu_renumber_if_uncertain(ResponseSample *s)
 
 const char *score_uncertainty_message(const ResponseSample *s, ScoreCandidates candidates)
 {
+        const Text spread = answer_columns_first_question(s);
+        if (spread.data)
+                return arena_textf(s->arena, "%s. Or use another field as the score",
+                                   answer_columns_message(spread, s->arena))
+                        .data;
+        if (candidates.leaves.count == 1 && score_is_nearly_empty(s, candidates.leaves.items[0]))
+                return arena_textf(s->arena, "one field could be the score, but only %zu of %zu responses have it",
+                                   candidates.leaves.items[0]->filled, s->count)
+                        .data;
         if (candidates.leaves.count > 1)
                 return "several fields could be the score";
         if (candidates.leaves.count == 1)
@@ -613,9 +560,9 @@ static ScoreChoice numeric_scale_detect(const ResponseSample *s, const SampleLea
 
 ScoreChoice score_scale_detect(const ResponseSample *s, const SampleLeaf *leaf)
 {
-        const int verbal = leaf_is_on_numeric_scale(s, leaf) ? -1 : verbal_scale_find(s, leaf);
-        if (verbal >= 0)
-                return scale_from_labels(leaf, VERBAL_SCALES[verbal].labels);
+        const VerbalScale *verbal = leaf_is_on_numeric_scale(s, leaf) ? NULL : verbal_scale_find(s, leaf);
+        if (verbal)
+                return scale_from_labels(leaf, verbal_scale_labels(verbal, s->arena));
         if (leaf->filled > 0 && leaf->numbers == 0)
                 return score_choice_make(leaf, 1, 5, "its values are not numbers");
         if (score_kind_varies_by_response(leaf))

@@ -2,6 +2,7 @@
 
 #include <math.h>
 
+#include "detect/answer_columns.h"
 #include "rules/response.h"
 #include "rules/timestamp.h"
 #include "setup/contradiction.h"
@@ -27,6 +28,8 @@ static const SampleLeaf *overall_satisfaction_column_find(const ResponseSample *
                     !(words_are_all(leaf->words, "csat|osat|satisf*|*zufriedenheit|customer|score|rating") ||
                       words_have(words, "overall|insgesamt|global*|general|geral")))
                         continue;
+                if (score_is_nearly_empty(s, leaf) || answer_columns_question(s, leaf).data)
+                        continue;
                 if (found)
                         return NULL;
                 found = leaf;
@@ -43,7 +46,8 @@ static const char *scores_detect(AssessColumns *c, const SampleLeaf **ret)
         for (size_t i = 0; i < found.leaves.count; i++)
                 if (found.leaves.items[i] != second)
                         leaves_add(s->arena, &others, found.leaves.items[i]);
-        const bool is_pair = second && others.count == 1 && score_kind(others.items[0]) == FIELD_NPS;
+        const bool is_pair = second && others.count == 1 && score_kind(others.items[0]) == FIELD_NPS &&
+                             !score_is_nearly_empty(s, others.items[0]);
         if (!is_pair && !found.is_certain)
                 return arena_textf(s->arena, "%s; choose one with --score COLUMN:%s",
                                    score_uncertainty_message(s, found),
@@ -124,6 +128,9 @@ static const char *scores_choose(AssessColumns *c, const ColumnOptions *o)
         const char *fault = o->score.data ? column_option_read(c, "score", o->score, &leaf) : scores_detect(c, &leaf);
         if (fault || !leaf || !leaf->path.data)
                 return fault ? fault : "--score must be a column";
+        const Text spread = answer_columns_question(&c->sample, leaf);
+        if (spread.data && !o->scale.data)
+                return answer_columns_message(spread, arena);
         c->plan.detected = fields_detect(&c->sample, leaf, WALL_NONE, false);
         if ((fault = sample_narrow_to_chosen_question(&c->sample, leaf, o->question, &c->plan)))
                 return fault;
@@ -140,7 +147,7 @@ static const char *scores_choose(AssessColumns *c, const ColumnOptions *o)
                 return "--scale must be " SCALE_FORMS;
         score_direction_check_and_correct(&c->sample, source_plan_comments(&c->plan, arena), NULL, scores);
         const UnreadAnswers unread = contradiction_check_off_scale_words(&c->sample, scores);
-        if (unread.scale.data && !o->scale.data)
+        if (unread.needs_scale && !o->scale.data)
                 return unread.message;
         if (scores[0].doubt)
                 return uncertain_scale_error_format(scores, arena);

@@ -15,7 +15,7 @@
 enum {
         QUESTIONS_MAX = 60,
         GROUP_SCORES_MIN = 8,
-        UNREAD_WORDS_MAX = 12,
+        UNREAD_WORDS_MAX = 40,
         SUMMARY_ROWS_MIN = 4,
 };
 
@@ -460,16 +460,21 @@ static UnreadWords off_scale_words_collect(const ResponseSample *s, const ScoreC
         return words;
 }
 
+static bool word_praises(Text word, Arena *arena)
+{
+        return tone_sign(tone_of(word, arena)) > 0;
+}
+
 static void list_item_put(Buffer *b, const char *separator, Text item)
 {
         buffer_putf(b, "%s" TEXT_F, b->len > 0 && b->data[b->len - 1] != '|' ? separator : "", TEXT_ARG(item));
 }
 
-static void words_with_tone_put(Buffer *b, const UnreadWords *words, int sign, const char *separator)
+static void words_put(Buffer *b, const UnreadWords *words, bool praises)
 {
         for (size_t i = 0; i < words->count; i++)
-                if (tone_sign(tone_of(words->items[i], b->arena)) == sign)
-                        list_item_put(b, separator, words->items[i]);
+                if (word_praises(words->items[i], b->arena) == praises)
+                        list_item_put(b, ",", words->items[i]);
 }
 
 /* Appends the words that the sample uses for this point of the scale, or else the point's number. */
@@ -484,44 +489,77 @@ static void scale_point_put(Buffer *b, const ResponseSample *s, const ScoreChoic
                 list_item_put(b, ",", number_written((double)point, b->arena));
 }
 
-/* Returns a value for --scale that includes the unread words, or TEXT_NONE. A word that does not praise is put at
- * the worst point, so that no dissatisfied customer is missed if the user leaves it there. */
-static Text scale_option_with_unread_words(const ResponseSample *s, const ScoreChoice *score, const UnreadWords *words)
+static bool scale_can_be_listed(const ScoreChoice *score)
+{
+        const bool has_listable_range = (score->min == 1 && score->max <= 10) || (score->min == 0 && score->max == 10);
+        return has_listable_range && !score->is_reversed;
+}
+
+static void scale_points_put(Buffer *b, const ResponseSample *s, const ScoreChoice *score)
+{
+        for (int64_t point = score->min; point <= score->max; point++) {
+                buffer_put(b, point > score->min ? TEXT("|") : TEXT(""));
+                scale_point_put(b, s, score, point);
+        }
+}
+
+/* Returns true if there is at most one word for each end of the scale. Nothing tells the order of several words of one
+ * tone, or whether they are translations of each other. A list cannot hold a word that has one of its separators. */
+static bool words_have_evident_places(const UnreadWords *words, Arena *arena)
+{
+        size_t praising = 0;
+        for (size_t i = 0; i < words->count; i++) {
+                if (strpbrk(words->items[i].data, ",|"))
+                        return false;
+                praising += word_praises(words->items[i], arena);
+        }
+        return praising <= 1 && words->count - praising <= 1;
+}
+
+/* Returns a value for --scale that includes the unread words. A word that does not praise is put at the worst point,
+ * so that no dissatisfied customer is missed if the user leaves it there. */
+static Text scale_option_with_unread_words(const ResponseSample *s, const ScoreChoice *score, const UnreadWords *words,
+                                           bool has_known_steps)
 {
         Buffer b = buffer_in(s->arena);
-        if (score->leaf->numbers == 0 && !score->labels) {
-                for (int sign = -1; sign <= 1; sign++)
-                        words_with_tone_put(&b, words, sign, "|");
-                return words->count > 1 ? buffer_text(&b) : TEXT_NONE;
-        }
-        const bool has_listable_range = (score->min == 1 && score->max <= 10) || (score->min == 0 && score->max == 10);
-        if (score->is_reversed || !has_listable_range)
-                return TEXT_NONE;
-        words_with_tone_put(&b, words, -1, ",");
-        words_with_tone_put(&b, words, 0, ",");
-        for (int64_t point = score->min; point <= score->max; point++) {
-                buffer_put(&b, point > score->min ? TEXT("|") : TEXT(""));
-                scale_point_put(&b, s, score, point);
-        }
-        words_with_tone_put(&b, words, 1, ",");
+        words_put(&b, words, false);
+        if (has_known_steps)
+                scale_points_put(&b, s, score);
+        else
+                buffer_put_char(&b, '|');
+        words_put(&b, words, true);
         return buffer_text(&b);
 }
 
 UnreadAnswers contradiction_check_off_scale_words(const ResponseSample *s, const ScoreChoice *score)
 {
+#define HOW_TO_LIST                                                                                                \
+        "all possible answers from worst to best, including those that nobody chose, and omit any that mean \"no " \
+        "answer\". Separate the steps with \"|\", and answers of the same step, such as translations, with commas"
         const UnreadWords words = off_scale_words_collect(s, score);
-        Buffer b = buffer_in(s->arena);
+        const bool has_known_steps = score->leaf->numbers > 0 || score->labels;
         /* Among numbers, a word that occurs once is a typing error. Among words, it is a rare answer. */
         if (words.answers < 2 || (words.answers == words.count && !score->labels))
                 return (UnreadAnswers){ 0 };
-        const Text scale = scale_option_with_unread_words(s, score, &words);
+
+        Buffer b = buffer_in(s->arena);
         buffer_putf(&b, "%s has answers that are neither numbers nor on its scale:", score->leaf->path.data);
         for (size_t i = 0; i < words.count; i++)
                 buffer_putf(&b, "%s \"%s\"", i > 0 ? "," : "", sample_example_text(s->arena, words.items[i]));
-        if (scale.data)
-                buffer_putf(&b,
-                            ". Edit this option so that it lists all possible answers from worst to best, including "
-                            "those that nobody chose, and omit any that mean \"no answer\": --scale %s",
-                            shell_argument_quote(s->arena, scale));
-        return (UnreadAnswers){ buffer_text(&b).data, scale };
+        UnreadAnswers unread = { .needs_scale = has_known_steps ? scale_can_be_listed(score) : words.count > 1 };
+        if (unread.needs_scale && words_have_evident_places(&words, s->arena)) {
+                unread.scale = scale_option_with_unread_words(s, score, &words, has_known_steps);
+                buffer_putf(&b, ". Edit this option so that it lists " HOW_TO_LIST ": --scale %s",
+                            shell_argument_quote(s->arena, unread.scale));
+        } else if (unread.needs_scale) {
+                buffer_put_literal(&b, ". With --scale, list " HOW_TO_LIST ", as in bad,schlecht|okay|good,gut");
+                if (has_known_steps) {
+                        Buffer known = buffer_in(s->arena);
+                        scale_points_put(&known, s, score);
+                        buffer_putf(&b, ". These steps were recognised: " TEXT_F,
+                                    TEXT_ARG(sink_log(s->arena, buffer_text(&known))));
+                }
+        }
+        unread.message = buffer_text(&b).data;
+        return unread;
 }

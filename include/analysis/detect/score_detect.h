@@ -33,10 +33,12 @@ typedef struct ScoreChoice {
 typedef struct ScoreCandidates {
         LeafList leaves; /* The most likely score fields; empty if no field could be a score. */
         bool is_named;   /* The candidates' names or questions identify them as scores. */
-        bool is_certain; /* There is exactly one candidate, and it is named as a score or its values fill a scale. */
+        bool is_certain; /* The only candidate is not nearly empty, and is named as a score or fills a scale. */
 } ScoreCandidates;
 
 ScoreCandidates score_candidates(const ResponseSample *s);
+/* Returns true if so few responses have a value that the leaf is used as the score only if the user chooses it. */
+bool score_is_nearly_empty(const ResponseSample *s, const SampleLeaf *leaf);
 /* If the score field is uncertain, renumbers the leaves so that the candidates come first in the user's menu. */
 void score_menu_renumber_if_uncertain(ResponseSample *s);
 /* Returns a message that says why no score field was chosen. Call it only if candidates.is_certain is false. */

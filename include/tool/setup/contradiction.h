@@ -27,7 +27,8 @@ const SampleLeaf *contradiction_find_gap_filling_score(const ResponseSample *s, 
 
 typedef struct UnreadAnswers {
         const char *message;
-        Text scale; /* A value for --scale that includes those answers; absent if the scale cannot be written as a list. */
+        bool needs_scale; /* The user must list the scale's answers; false if the scale cannot be written as a list. */
+        Text scale;       /* A value for --scale that includes those answers; absent if their places are not evident. */
 } UnreadAnswers;
 
 /* Checks the score column for answers in words that are not on its scale. The result's message is NULL if there are

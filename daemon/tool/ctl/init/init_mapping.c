@@ -1,6 +1,7 @@
 #include "init_mapping.h"
 
 #include "base/clock.h"
+#include "detect/answer_columns.h"
 #include "setup/contradiction.h"
 #include "setup/preview.h"
 #include "setup/score_direction.h"
@@ -94,11 +95,11 @@ static bool scale_ask(MappingDialog *x, ScoreChoice *score)
         const bool is_answered = x->prompt->is_interactive || x->prompt->args->scale.data;
         const char *doubt = x->sample->count > 0 ? score->doubt : NULL;
         const UnreadAnswers unread = contradiction_check_off_scale_words(x->sample, score);
-        if (unread.scale.data && !is_answered && !x->prompt->args->yes)
+        if (unread.needs_scale && !is_answered && !x->prompt->args->yes)
                 return request_fail(x->q, ERROR_USAGE, "%s", unread.message);
-        if (unread.scale.data && x->prompt->is_interactive && !x->prompt->args->scale.data) {
+        if (unread.needs_scale && x->prompt->is_interactive && !x->prompt->args->scale.data) {
                 fprintf(stderr, "In the sample, %s\n", unread.message);
-                scale = unread.scale;
+                scale = unread.scale.data ? unread.scale : TEXT("");
         }
         if (doubt && score->needs_answer && !is_answered && !x->prompt->args->yes)
                 return request_fail(x->q, ERROR_USAGE, "cannot determine the scale of %s: %s. Use --scale " SCALE_FORMS,
@@ -120,6 +121,9 @@ static bool scale_and_threshold_ask(MappingDialog *x, const SampleLeaf *leaf)
 {
         ScoreChoice *score = x->source->scores;
         double highest;
+        const Text spread = answer_columns_question(x->sample, leaf);
+        if (spread.data && !x->prompt->args->scale.data)
+                return request_fail(x->q, ERROR_USAGE, "%s", answer_columns_message(spread, x->q->arena));
         *score = score_scale_detect(x->sample, leaf);
         const char *summary = contradiction_check_summary_table(x->sample, x->source);
         if (summary)
