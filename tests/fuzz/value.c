@@ -5,6 +5,7 @@
 #include "harness.h"
 #include "rules/timestamp.h"
 #include "text/name_index.h"
+#include "values/contact_address.h"
 #include "values/datetime.h"
 #include "values/number.h"
 #include "values/spelling.h"
@@ -32,5 +33,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         else
                 must(offset <= size);
         must(text_is_utf8(name_key(arena, text)));
+        (void)phone_normalise(text, TEXT("+44"), arena);
+        (void)phone_dialled(arena, text);
+        (void)phone_key_with_fraction(text, TEXT("+44"), arena);
         return 0;
 }
