@@ -169,7 +169,7 @@ static bool is_no_answer(Text text)
                         "keine angabe|weiß nicht|no aplica|no sabe|ne sais pas|sans avis|nao se aplica|nao sei"));
 }
 
-/* "1,200" is 1.2 on a scale that ends before 1200. Without a decimal mark, it is 1200 in a field with a unit, and a number in
+/* "1,200" is 1.2 on a scale that ends before 1200. Without a decimal mark, it is 1200 with a currency or a unit, and a number in
  * JSON's own notation, "1.200", is taken at its word unless it is money. */
 static Value number_choose(const FieldPlace *place, Text text, Number n)
 {
@@ -180,6 +180,8 @@ static Value number_choose(const FieldPlace *place, Text text, Number n)
                 return value_number(n.decimal);
         if (place->decimal_mark)
                 return value_number(memchr(text.data, place->decimal_mark, text.len) ? n.decimal : n.grouped);
+        if (n.has_currency)
+                return value_number(n.grouped);
         if (text_number(text, &n.decimal))
                 return place->is_money ? value_unknown(WHY_AMBIGUOUS)
                                        : (Value){ .type = VALUE_NUMBER, .why = WHY_AMBIGUOUS, .number = n.decimal };

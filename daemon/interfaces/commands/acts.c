@@ -90,7 +90,7 @@ static bool amount_read(Request *q, Text written, double *ret)
         if (!number_parse(written, &n))
                 return text_number(written, ret) ||
                        request_fail(q, ERROR_USAGE, "--amount takes a number, not \"" TEXT_F "\"", TEXT_ARG(written));
-        if (n.decimal != n.grouped)
+        if (n.decimal != n.grouped && !n.has_currency)
                 return request_fail(q, ERROR_USAGE,
                                     "--amount \"" TEXT_F "\" is ambiguous; write %.15g without a separator, or %.4f",
                                     TEXT_ARG(written), n.grouped, n.decimal);

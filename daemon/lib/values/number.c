@@ -100,7 +100,7 @@ bool number_parse(Text text, Number *ret)
             !digits_parse_both_interpretations((Text){ plain.data + first, end - first }, &n))
                 return false;
         double sign = affixes.is_negative ? -1 : 1;
-        *ret = (Number){ sign * (affixes.has_currency ? n.grouped : n.decimal), sign * n.grouped, affixes.currencies };
+        *ret = (Number){ sign * n.decimal, sign * n.grouped, affixes.has_currency, affixes.currencies };
         return true;
 }
 

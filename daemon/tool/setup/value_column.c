@@ -337,7 +337,7 @@ void value_column_map(const ResponseSample *s, const ValueColumn *v, SourcePlan 
                 Number n;
                 if (!number_parse(amount, &n))
                         continue;
-                if (!plan->value.decimal_mark && n.decimal != n.grouped) /* "1.200" is 1200 */
+                if (!plan->value.decimal_mark && n.decimal != n.grouped && !n.has_currency) /* "1.200" is 1200 */
                         plan->value.decimal_mark = last_separator(amount) == '.' ? ',' : '.';
                 const Text currency = v->currencies ? v->currencies->values[i] : currency_from_amount(amount, s->arena);
                 plan->value.mixes_currencies |= found.len > 0 && currency.len > 0 && !currency_equal(found, currency);

@@ -9,6 +9,7 @@
  * digits: "1.200" is 1.2 as `decimal` and 1200 as `grouped`. */
 typedef struct Number {
         double decimal, grouped;
+        bool has_currency;      /* Then `grouped` is meant, unless the decimal mark is known. */
         CurrencySet currencies; /* what the text names beside the digits */
 } Number;
 
