@@ -61,6 +61,7 @@ READABLE = {
     "tabs": table("\t").encode(),
     "title, total and footer": f"Survey export\n\n{CSV},,,,,\nTotal,,,435,,\n\nExported by Ana\n".encode(),
     "Qualtrics' header rows": f'{HEADER}\nResponse ID,Recorded Date,Who,Score,Why,Sum\n"{{""ImportId"":""_recordId""}}",,,,,\n{BODY}'.encode(),
+    "a row of units, in a code block": f"```csv\n{HEADER}\n,,,-,,$\n{BODY}```\n".encode(),
     "JSON lines": b"\n".join(LINES),
     "JSON lines in UTF-16": b"\r\n".join(LINES).decode().encode("utf-16"),
     "an array": documents(RECORDS, indent=1),
@@ -156,6 +157,11 @@ def test_every_command_takes_an_encoding(env: Env) -> None:
     assert set(commands.read(CSV.encode("utf-32"), is_piped=True).values()) == {60}
     assert all(code == 64 and "unknown encoding" in message for code, message in commands.read(LEGACY, "--encoding", "ansi").values())
     assert all("line 77: the text is not valid euc-jp" in message for _, message in commands.read(LEGACY, "--encoding", "euc-jp").values())
+
+
+def test_a_currency_sign_does_not_change_an_amount_with_three_decimals(env: Env) -> None:
+    (env.folder / "signs.csv").write_text(re.sub(r",(\d+\.125)$", r",$\1", CSV, flags=re.MULTILINE))
+    assert ctl("assess", env.folder / "signs.csv")["revenue_at_risk"] == sum(float(r["Revenue"]) for r in RECORDS if r["nps"] <= 6)
 
 
 def test_workbooks_have_the_values_of_the_csv_file(env: Env) -> None:
