@@ -299,6 +299,26 @@ static void an_array_is_split_into_responses(void **state UNUSED)
         assert_decodes("{\"d\":\"{\\\"s\\\":1,\\\"r\\\":[{}]}\"}", "{\"_record\":{\"d\":{\"s\":1,\"r\":null}}}");
 }
 
+static const char *decoded_key(Text key)
+{
+        format.uses_key = true;
+        return decoded_in(TEXT("{}"), (RecordContext){ .key = key });
+}
+
+#define assert_key(key, json) assert_string_equal(decoded_key(TEXT(key)), "{\"_key\":" json "}")
+
+static void an_integer_key_that_ends_like_json_is_an_integer(void **state UNUSED)
+{
+        assert_key("\0\0\0\0\0{ }", "8069245");
+        assert_key("\0\0\0\0\0{} ", "8092960");
+        assert_key("\0\0\0\0\0{\n}", "8063613");
+        assert_key("\0\0\0\0\1{}\t", "24870153");
+
+        assert_key("\0\0\0\0\1{\"a\":1}", "{\"a\":1}");
+        assert_key("{\n\"a\":1}", "{\n\"a\":1}");
+        assert_key("ABCD", "\"ABCD\"");
+}
+
 static size_t records_in(Text bytes)
 {
         RecordFile file = record_file_open(&source, bytes);
@@ -331,6 +351,7 @@ int main(void)
                 TEST(without_a_schema_json_is_read_and_the_option_is_named),
                 TEST(the_registry_decides_the_format_and_headers_come_first),
                 TEST(an_array_is_split_into_responses),
+                TEST(an_integer_key_that_ends_like_json_is_an_integer),
                 TEST(binary_sample_files_are_not_cut_into_lines),
         };
         return cmocka_run_group_tests(tests, NULL, NULL);

@@ -31,12 +31,15 @@ Text extra_json(Text bytes, JsonLimits limits, Arena *arena)
 {
         if (bytes.len == 0)
                 return TEXT("null");
-        if (is_json_document(json_unframed(bytes), limits, arena))
-                return text_trim(json_unframed(bytes));
+        if (is_json_document(bytes, limits, arena))
+                return text_trim(bytes);
 
+        /* This comes first, because an 8-byte integer can look like a schema prefix and an empty object. */
         const Text integer = record_part_integer(bytes, arena);
         if (integer.data)
                 return integer;
+        if (is_json_document(json_unframed(bytes), limits, arena))
+                return text_trim(json_unframed(bytes));
 
         Buffer b = buffer_in(arena);
         JsonWriter w = json_writer(&b);
