@@ -48,10 +48,26 @@ bool connect_is_deletion(const JsonValue *record)
         return row_is_deleted(record) || (may_be_envelope(record) && row_is_deleted(json_get(record, TEXT("payload"))));
 }
 
+/* Debezium's source.snapshot is a boolean, or a word such as "true", "last", "incremental" or "false". */
+static bool snapshot_marker_is_set(const JsonValue *marker)
+{
+        const Text word = json_text(marker);
+        return json_is_true(marker) || (word.len > 0 && !text_is(word, "false"));
+}
+
+/* The operation alone is not enough: the transformation ReadToInsertEvent changes it to "c". Flattening names the
+ * marker after its entry in add.fields, which may be "source.snapshot" or "snapshot". */
 static bool row_is_snapshot(const JsonValue *row)
 {
+        if (snapshot_marker_is_set(json_get(row, TEXT("__source_snapshot"))) ||
+            snapshot_marker_is_set(json_get(row, TEXT("__snapshot"))))
+                return true;
+        if (!row_is_debezium(row))
+                return false;
+        if (snapshot_marker_is_set(json_get(json_get(row, TEXT("source")), TEXT("snapshot"))))
+                return true;
         const JsonValue *flattened = json_get(row, TEXT("__op"));
-        return row_is_debezium(row) && text_is(json_text(flattened ? flattened : json_get(row, TEXT("op"))), "r");
+        return text_is(json_text(flattened ? flattened : json_get(row, TEXT("op"))), "r");
 }
 
 bool connect_is_snapshot(const JsonValue *record)

@@ -2,6 +2,7 @@
 
 import json
 
+import pytest
 from files.test_init import init, sample, values
 from files.test_inputs import ctl
 from harness.core import Env, eventually, raw_line
@@ -76,13 +77,28 @@ def test_init_follows_the_changes_of_a_row(env: Env) -> None:
         assert ("any change to a row" in done.stdout) == (time == "after.updated_at"), done
 
 
-def test_old_rows_of_a_snapshot_raise_no_alarm_and_wait_for_no_call(env: Env) -> None:
-    t = start(env, registry=False, source={"fields": FIELDS | {"submitted": "after.at"}})
+def inserted(row: dict, snapshot: str | bool | None) -> dict:
+    return event("c", row) | {"source": {"connector": "mysql", "snapshot": snapshot}}
+
+
+# By name: where the columns are, a row of a snapshot, and a row that was inserted later.
+SNAPSHOTS = {
+    "op": ("after.", lambda row: event("r", row), lambda row: event("c", row)),
+    "source": ("after.", lambda row: inserted(row, "last_in_data_collection"), lambda row: inserted(row, "false")),
+    "flattened": ("", lambda row: row | {"__source_snapshot": "true"}, lambda row: row | {"__source_snapshot": None}),
+}
+
+
+@pytest.mark.parametrize("marker", SNAPSHOTS)
+def test_old_rows_of_a_snapshot_raise_no_alarm_and_wait_for_no_call(env: Env, marker: str) -> None:
+    prefix, of_snapshot, of_insert = SNAPSHOTS[marker]
+    fields = {name: path.replace("after.", prefix) for name, path in (FIELDS | {"submitted": "after.at"}).items()}
+    t = start(env, registry=False, source={"fields": fields})
 
     def old_rows_send(op: str, count: int) -> None:
         expected = t.daemon.ctl("status")["cases"]["open"] + count // 2
         rows = (ROW | {"id": f"{op}{i}", "customer_id": f"{op}{i}", "nps": (2, 9)[i % 2], "at": "2020-03-02T09:00:00Z"} for i in range(count))
-        t.kafka.produce_raw(t.topic, lines(*(event(op, row) for row in rows)))
+        t.kafka.produce_raw(t.topic, lines(*map(of_snapshot if op == "r" else of_insert, rows)))
         eventually(lambda: t.daemon.ctl("status")["cases"]["open"] == expected, "the rows are read")
 
     old_rows_send("r", 80)
