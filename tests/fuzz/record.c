@@ -32,5 +32,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         RecordFile records = record_file_open(&source, value);
         for (Text next; record_file_next(&records, &next);)
                 record_try(&source, next, (RecordContext){ 0 });
+
+        format = (RecordFormat){ .uses_key = true };
+        for (format.key_type = 0; format.key_type < KEY_TYPE_MAX; format.key_type++)
+                record_try(&source, TEXT("{}"), (RecordContext){ .key = value });
         return 0;
 }

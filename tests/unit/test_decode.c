@@ -319,6 +319,47 @@ static void an_integer_key_that_ends_like_json_is_an_integer(void **state UNUSED
         assert_key("ABCD", "\"ABCD\"");
 }
 
+static void key_type_decides_what_the_bytes_leave_open(void **state UNUSED)
+{
+        format.registry_url = TEXT("http://keys");
+        assert_true(schema_cache_compile_and_put(TEXT("http://keys/schemas/ids/1?subject=t-key"),
+                                                 TEXT("{\"type\":\"AVRO\",\"schemas\":[\"\\\"long\\\"\"]}"),
+                                                 SCHEMA_EVER));
+        assert_key("\0\0\0\0\1\x81\x81\1", "\"-8257\"");
+
+        format.key_type = KEY_TYPE_INT64;
+        assert_key("\0\0\0\0\1\x81\x81\1", "25264385");
+        assert_key("{\"a\":12}", "8872761015506383485");
+        assert_key("\x80\0\0\0\0\0\0\0", "-9223372036854775808");
+        assert_key("", "null");
+        assert_string_equal(decoded_key(TEXT("ABCD")), "key: not 8 bytes long, but key_type is \"int64\"");
+        const RecordContext unregistered = { .key = TEXT("\0\0\0\0\2abc") };
+        assert_null(record_missing_schema(&source, TEXT("{}"), unregistered, arena).data);
+        const RecordContext of_drill = { .key = TEXT("drill/1"), .has_text_key = true };
+        assert_string_equal(decoded_in(TEXT("{}"), of_drill), "{\"_key\":\"drill/1\"}");
+
+        format.key_type = KEY_TYPE_INT32;
+        assert_key("ABCD", "1094861636");
+        assert_key("\xff\xff\xff\xfe", "-2");
+        assert_string_equal(decoded_key(TEXT("ABCDEFGH")), "key: not 4 bytes long, but key_type is \"int32\"");
+
+        format.key_type = KEY_TYPE_TEXT;
+        assert_key("[17]", "\"[17]\"");
+        assert_string_equal(decoded_key(TEXT("\0\0\0\7")), "key: not text, but key_type is \"text\"");
+
+        format.key_type = KEY_TYPE_JSON;
+        assert_key("\"C-1\"", "\"C-1\"");
+        assert_key("\0\0\0\0\1{\"a\":1}", "{\"a\":1}");
+        assert_key("4711", "\"4711\"");
+        assert_key("null", "null");
+        assert_string_equal(decoded_key(TEXT("C-1")), "key: not JSON, but key_type is \"json\"");
+
+        format.key_type = KEY_TYPE_SCHEMA;
+        assert_key("\0\0\0\0\1\x81\x81\1", "\"-8257\"");
+        assert_non_null(strstr(decoded_key(TEXT("\0\0\0\0\1\x81\x81\x81")), "key: corrupt Avro record"));
+        assert_string_equal(decoded_key(TEXT("C-1")), "key: no schema ID, but key_type is \"schema\"");
+}
+
 static size_t records_in(Text bytes)
 {
         RecordFile file = record_file_open(&source, bytes);
@@ -352,6 +393,7 @@ int main(void)
                 TEST(the_registry_decides_the_format_and_headers_come_first),
                 TEST(an_array_is_split_into_responses),
                 TEST(an_integer_key_that_ends_like_json_is_an_integer),
+                TEST(key_type_decides_what_the_bytes_leave_open),
                 TEST(binary_sample_files_are_not_cut_into_lines),
         };
         return cmocka_run_group_tests(tests, NULL, NULL);

@@ -285,6 +285,7 @@ static bool survey_record_take(Feed *f, Bookmark *b, const Record *record)
         if (!record_is_plain_json(record->source, record->value)) {
                 arena_reset(f->decoding);
                 context = record_context(record, f->decoding);
+                context.has_text_key = is_of_drill(record);
         }
         DecodedRecord d = record_decode(record->source, record->value, context, f->decoding);
         b->has_looked_up = d.error && decoded_needs_lookup(&d, b->has_looked_up ? SCHEMA_EVER

@@ -224,10 +224,10 @@ static void side_init(Side *side, const Config *config)
  * a change, because it reads the records with the running configuration. */
 static bool change_affects_decoding(const Change *change)
 {
-        static const char *const OPTIONS[] = {
-                "source.topic",   "source.split",  "source.schema_file",       "source.message_type",
-                "source.framing", "kafka.brokers", "kafka.schema_registry.url"
-        };
+        static const char *const OPTIONS[] = { "source.topic",       "source.split",
+                                               "source.schema_file", "source.message_type",
+                                               "source.framing",     "source.key_type",
+                                               "kafka.brokers",      "kafka.schema_registry.url" };
         for (size_t i = 0; i < change->diff.count; i++)
                 if (text_is_one_of(text_from(change->diff.edits[i].option), OPTIONS))
                         return true;

@@ -662,6 +662,8 @@ const Option OPTIONS[] = {
           .sentence = "Protobuf message type for records that name none; defaults to the first in the file" },
         { "source.framing", OPTION_CHOICE, "auto|none|prefix",
           .sentence = "with schema_file: whether records begin with a serializer's prefix; detected by default" },
+        { "source.key_type", OPTION_CHOICE, "text|json|int32|int64|schema",
+          .sentence = "how producers encode the record's key (`_key`); by default inferred from each key's bytes" },
         { "source.split", OPTION_TEXT,
           .sentence = "for records that contain several responses: path of the array (\".\" for the record itself)" },
         { "source.fields", OPTION_GROUP, .is_required = true,

@@ -29,7 +29,7 @@ SchemaHeader record_context_schema(RecordContext context)
 
 RecordContext record_context_copy(RecordContext context, Arena *arena)
 {
-        RecordContext copy = { .key = arena_text(arena, context.key) };
+        RecordContext copy = { .key = arena_text(arena, context.key), .has_text_key = context.has_text_key };
         for (size_t i = 0; i < context.header_count; i++)
                 record_context_add_header(&copy, arena_text(arena, context.headers[i].name),
                                           arena_text(arena, context.headers[i].value), arena);

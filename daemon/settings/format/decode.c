@@ -37,11 +37,24 @@ static Text schema_url(const Source *source, RecordFrame frame, Text subject_suf
                           kind == SCHEMA_ID_LONG ? TEXT(SCHEMA_ASSUMED) : TEXT(""));
 }
 
+/* An empty key is null, whatever its type. */
+static KeyType key_type_of(const RecordFormat *format, RecordContext context)
+{
+        return context.has_text_key || context.key.len == 0 ? KEY_TYPE_DETECTED : format->key_type;
+}
+
+static bool key_type_allows_schema(KeyType type)
+{
+        return type == KEY_TYPE_DETECTED || type == KEY_TYPE_SCHEMA;
+}
+
 /* Returns the frame of a key that the source maps. It has an ID only if a registry can have the key's schema. */
 static RecordFrame key_frame(const Source *source, RecordContext context, Arena *arena)
 {
         const RecordFormat *format = source->format;
         if (!format || !format->uses_key || !format->registry_url.data)
+                return (RecordFrame){ FRAME_NONE };
+        if (!key_type_allows_schema(key_type_of(format, context)))
                 return (RecordFrame){ FRAME_NONE };
         const SchemaHeader header = {
                 .confluent = record_context_header(context, TEXT("__key_schema_id")),
@@ -171,16 +184,23 @@ static Text string_document_unwrap(const Source *source, Text json, Arena *arena
         return text_starts(inner, TEXT("{")) || text_starts(inner, TEXT("[")) ? inner : json;
 }
 
-/* A key without its schema makes the record unreadable, so that the caller looks the schema up. An 8-byte integer can
- * begin like a schema's prefix, and is read as an integer once the registry has been asked. */
+/* A key without its schema makes the record unreadable, so that the caller looks the schema up. Without key_type, an
+ * 8-byte key that the registry's schema does not decode is an integer, which can begin like a schema's prefix. */
 static const char *key_decode(const Source *source, RecordContext context, Arena *arena, DecodedRecord *d)
 {
+        const KeyType type = key_type_of(source->format, context);
+        if (!key_type_allows_schema(type))
+                return declared_key_decode(source, context.key, arena, &d->extras.key);
+
         const RecordFrame frame = key_frame(source, context, arena);
+        if (type == KEY_TYPE_SCHEMA && !frame.id.data)
+                return "key: no schema ID, but key_type is \"schema\"";
         DecodedRecord key = { 0 };
         if (frame.id.data)
                 key.error = decode_with_registry_schema(source, frame, TEXT("-key"), arena, &key);
 
-        const bool may_be_integer = context.key.len == sizeof(int64_t) && !decoded_needs_lookup(&key, SCHEMA_EVER);
+        const bool may_be_integer = type == KEY_TYPE_DETECTED && context.key.len == sizeof(int64_t) &&
+                                    !decoded_needs_lookup(&key, SCHEMA_EVER);
         if (key.error && !may_be_integer) {
                 d->schema_url = key.schema_url;
                 d->schema_id = key.schema_id;

@@ -18,13 +18,35 @@ static bool is_json_document(Text bytes, JsonLimits limits, Arena *arena)
         return json_read(arena, trimmed, limits, &root) == JSON_FAULT_NONE;
 }
 
+static Text string_json(Text text, Arena *arena)
+{
+        Buffer b = buffer_in(arena);
+        JsonWriter w = json_writer(&b);
+        json_put_text(&w, text);
+        return buffer_text(&b);
+}
+
+/* Returns the digits of a signed big-endian integer of 4 or 8 bytes. */
+static Text big_endian_digits(Text bytes, Arena *arena)
+{
+        const uint64_t bits = cursor_big_endian(&(ByteCursor){ bytes }, bytes.len);
+        const int64_t number = bytes.len == sizeof(int32_t) ? (int32_t)bits : (int64_t)bits;
+        return arena_textf(arena, "%lld", (long long)number);
+}
+
 Text record_part_integer(Text bytes, Arena *arena)
 {
         if ((bytes.len != sizeof(int32_t) && bytes.len != sizeof(int64_t)) || is_plain_text(bytes))
                 return TEXT_NONE;
-        const uint64_t bits = cursor_big_endian(&(ByteCursor){ bytes }, bytes.len);
-        const int64_t number = bytes.len == sizeof(int32_t) ? (int32_t)bits : (int64_t)bits;
-        return arena_textf(arena, "%lld", (long long)number);
+        return big_endian_digits(bytes, arena);
+}
+
+Text record_key_declared_integer(const Source *source, Text key, Arena *arena)
+{
+        const KeyType type = source && source->format ? source->format->key_type : KEY_TYPE_DETECTED;
+        const bool is_int32 = type == KEY_TYPE_INT32 && key.len == sizeof(int32_t);
+        const bool is_int64 = type == KEY_TYPE_INT64 && key.len == sizeof(int64_t);
+        return is_int32 || is_int64 ? big_endian_digits(key, arena) : TEXT_NONE;
 }
 
 Text extra_json(Text bytes, JsonLimits limits, Arena *arena)
@@ -40,11 +62,42 @@ Text extra_json(Text bytes, JsonLimits limits, Arena *arena)
                 return integer;
         if (is_json_document(json_unframed(bytes), limits, arena))
                 return text_trim(json_unframed(bytes));
+        return string_json(is_plain_text(bytes) ? bytes : hex_text(bytes, arena), arena);
+}
 
-        Buffer b = buffer_in(arena);
-        JsonWriter w = json_writer(&b);
-        json_put_text(&w, is_plain_text(bytes) ? bytes : hex_text(bytes, arena));
-        return buffer_text(&b);
+/* A bare number becomes a string, as it does without key_type. */
+static Text json_key_parse(Text key, JsonLimits limits, Arena *arena)
+{
+        const Text json = text_trim(json_unframed(key));
+        const JsonValue *root;
+        if (json_read(arena, json, limits, &root) != JSON_FAULT_NONE)
+                return TEXT_NONE;
+        const bool is_number = json.data[0] == '-' || char_is_digit(json.data[0]);
+        return is_number ? string_json(json, arena) : json;
+}
+
+const char *declared_key_decode(const Source *source, Text key, Arena *arena, Text *ret_json)
+{
+        static const char *const MISMATCHES[KEY_TYPE_MAX] = {
+                [KEY_TYPE_TEXT] = "key: not text, but key_type is \"text\"",
+                [KEY_TYPE_JSON] = "key: not JSON, but key_type is \"json\"",
+                [KEY_TYPE_INT32] = "key: not 4 bytes long, but key_type is \"int32\"",
+                [KEY_TYPE_INT64] = "key: not 8 bytes long, but key_type is \"int64\"",
+        };
+        const KeyType type = source->format->key_type;
+        must(MISMATCHES[type] != NULL);
+
+        Text json;
+        if (type == KEY_TYPE_TEXT)
+                json = is_plain_text(key) ? string_json(key, arena) : TEXT_NONE;
+        else if (type == KEY_TYPE_JSON)
+                json = json_key_parse(key, source->limits, arena);
+        else
+                json = record_key_declared_integer(source, key, arena);
+        if (!json.data)
+                return MISMATCHES[type];
+        *ret_json = json;
+        return NULL;
 }
 
 Text extras_headers_json(const Source *source, RecordContext context, Arena *arena)

@@ -8,6 +8,10 @@
  * bytes as a big-endian integer, and anything else as a string of hexadecimal digits. */
 Text extra_json(Text bytes, JsonLimits limits, Arena *arena);
 
+/* Converts a key to JSON as the source's key_type says, which must be a type without a schema. Returns NULL, or why the
+ * key is not of that type. */
+const char *declared_key_decode(const Source *source, Text key, Arena *arena, Text *ret_json);
+
 /* Returns the object for HEADERS_KEY; absent if the source maps no header. */
 Text extras_headers_json(const Source *source, RecordContext context, Arena *arena);
 

@@ -14,6 +14,17 @@ typedef enum Framing {
         FRAMING_PREFIX,
 } Framing;
 
+/* How a source's producers encode the key; the option key_type. */
+typedef enum KeyType {
+        KEY_TYPE_DETECTED,
+        KEY_TYPE_TEXT,
+        KEY_TYPE_JSON,
+        KEY_TYPE_INT32,
+        KEY_TYPE_INT64,
+        KEY_TYPE_SCHEMA,
+        KEY_TYPE_MAX,
+} KeyType;
+
 /* In a response that was split from a record, this key holds the rest of that record. */
 #define ENVELOPE_KEY "_record"
 /* The error to cache for an id that the registry does not have. */
@@ -45,6 +56,7 @@ typedef struct RecordFormat {
         const RecordSchema *schema; /* The schema from schema_file, which takes precedence over the registry. */
         Text message_type;          /* The Protobuf message type of records that do not name one. */
         Framing framing;
+        KeyType key_type;
         const Path *split; /* The path to an array of responses; an empty path means the record itself. */
         bool uses_envelope;
         bool uses_key;       /* A path begins with RECORD_KEY. */
@@ -64,7 +76,8 @@ typedef struct RecordHeader {
 
 /* What a record has besides its value. All zeros: nothing. It points into the record, unless it is a copy. */
 typedef struct RecordContext {
-        Text key; /* absent: null */
+        Text key;          /* absent: null */
+        bool has_text_key; /* The daemon wrote the key itself, so the source's key_type does not apply. */
         RecordHeader *headers;
         size_t header_count, header_capacity;
 } RecordContext;
@@ -117,6 +130,9 @@ Text record_salvage(const Source *source, Text json, RecordContext context, Aren
 
 /* Returns the digits of a key or header that reads as a binary integer; otherwise the result is absent. */
 Text record_part_integer(Text bytes, Arena *arena);
+/* Returns the digits of a key if the source's key_type is an integer of that size; otherwise the result is absent.
+ * `source` may be NULL. */
+Text record_key_declared_integer(const Source *source, Text key, Arena *arena);
 
 /* Yields the next response, which is valid until the following call, or returns false at the end. A tombstone yields
  * one absent text. */

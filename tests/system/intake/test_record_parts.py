@@ -6,7 +6,7 @@ import time
 import pytest
 from files.test_init import init, sample, values
 from files.test_inputs import ctl
-from harness.core import Env, eventually, raw_line
+from harness.core import SOURCE, Env, eventually, raw_line
 
 from intake.test_formats import await_alerts, configure, consume, output, reasons, rehearsed, start
 
@@ -163,3 +163,50 @@ def test_forget_searches_an_integer_key_that_is_not_mapped(env: Env):
     consume(t, *records)
     reasons(t, 4)
     assert [letter["bytes"] > 0 for letter in t.daemon.ctl("dead-letters")] == [True, False] * 2
+
+
+def test_key_type_applies_to_intake_replay_the_audit_and_rehearsals(env: Env):
+    fields = UNUSED | {"id": "_key", "customer": "_key", "nps": "score"}
+    t = start(env, source={"fields": fields, "key_type": "int64"}, registry=False)
+    consume(t, record({"score": 2}, b"ABCD"))
+    assert reasons(t, 1) == ['key: not 8 bytes long, but key_type is "int64"']
+
+    configure(t, {"fields": fields, "key_type": "int32"}, False)
+    t.daemon.ctl("reload")
+    assert t.daemon.ctl("replay", "--all")["replayed"] == 1
+    consume(t, record({"score": 1}, b"{  }"))
+    await_alerts(t, {"1094861636", "2065703037"})
+    assert customers(t) == ["1094861636", "2065703037"]
+    assert "2 notified Nothing is missing" in output(t.daemon, "audit") and rehearsed(t) == (2, 2)
+
+
+@pytest.mark.parametrize("customer", ["_key", "customer"])
+def test_export_and_forget_read_a_key_as_its_type_says(env: Env, customer: str):
+    def whole():
+        return [letter["bytes"] > 0 for letter in t.daemon.ctl("dead-letters")]
+
+    fields = UNUSED | {"id": "id", "customer": customer, "nps": "score"}
+    t = start(env, source={"fields": fields, "key_type": "int32"}, registry=False)
+    consume(t, raw_line(UNREADABLE["broken"], b"4711"))
+    reasons(t, 1)
+    t.daemon.ctl("forget", "--customer", "4711")
+    assert whole() == [True]
+    number = int.from_bytes(b"4711", "big")
+    assert len(t.daemon.ctl("export", "--customer", number)["dead_letters"]) == 1
+    t.daemon.ctl("forget", "--customer", number)
+    assert whole() == [False]
+
+
+def test_a_key_type_that_needs_a_registry_is_refused_without_one(env: Env):
+    with pytest.raises(AssertionError, match=r"key_type .*schema.* needs kafka\.schema_registry"):
+        mapped(env, {"score": 1}, {"id": "_key", "nps": "score"}, key_type="schema")
+
+
+def test_a_drill_passes_although_its_key_is_not_of_the_key_type(env: Env):
+    source = {"fields": UNUSED | {"id": "id", "customer": "_key", "nps": "score"}, "key_type": "int64"}
+    kafka = env.kafka()
+    changes = {"closedloopd.conf": {"drill": {"source": SOURCE, "answer": "drill.json"}}, "sources.d/survey.conf": {"source": source},
+               "drill.json": '{"id": "d", "score": 0}'}
+    daemon = env.daemon(env.config(kafka, env.topic(kafka), env.receivers(), changes)).start()
+    daemon.ctl("drill")
+    eventually(lambda: daemon.ctl("status")["drill_passed_at"], "the drill passes")

@@ -95,13 +95,20 @@ static void unescaped_put(Buffer *b, Text json, Arena *arena)
         }
 }
 
-/* Key, the values of its headers, and value, with a quote between them. */
+static Text letter_declared_integer(const Txn *tx, const DeadLetterRow *row)
+{
+        return record_key_declared_integer(config_source_of(tx->config, row->place.topic), row->key, tx->arena);
+}
+
+/* Key, the values of its headers, and value, with a quote between them. A key that key_type declares an integer is left
+ * out, because its bytes may spell another customer's ID. */
 static Text letter_bytes(const Txn *tx, const DeadLetterRow *row)
 {
         Arena *arena = tx->arena;
         const JsonValue *headers = NULL;
         Buffer b = buffer_in(arena);
-        buffer_put(&b, row->key);
+        if (!letter_declared_integer(tx, row).data)
+                buffer_put(&b, row->key);
         buffer_put_char(&b, '"');
         if (row->headers.data && json_read_in(arena, row->headers, &headers) == JSON_FAULT_NONE)
                 for (JsonWalk walk = json_walk(headers); json_next(&walk);) {
@@ -134,13 +141,18 @@ static bool letter_is_one_readable_object(const Txn *tx, const DeadLetterRow *ro
 }
 
 /* Lists the digits of the key and of the headers that are binary integers, which a search of the bytes would miss. */
-static size_t letter_integers(const DeadLetterRow *row, Arena *arena, Text **ret)
+static size_t letter_integers(const Txn *tx, const DeadLetterRow *row, Text **ret)
 {
+        Arena *arena = tx->arena;
         const RecordContext context = record_context_of_letter(row->key, row->headers, arena);
         size_t count = 0;
         *ret = arena_array(arena, Text, context.header_count + 1);
-        for (size_t i = 0; i <= context.header_count; i++) {
-                const Text digits = record_part_integer(i == 0 ? context.key : context.headers[i - 1].value, arena);
+        const Text declared = letter_declared_integer(tx, row);
+        const Text key = declared.data ? declared : record_part_integer(context.key, arena);
+        if (key.data)
+                (*ret)[count++] = key;
+        for (size_t i = 0; i < context.header_count; i++) {
+                const Text digits = record_part_integer(context.headers[i].value, arena);
                 if (digits.data)
                         (*ret)[count++] = digits;
         }
@@ -194,7 +206,7 @@ static int letter_look(const Txn *tx, DeadLetterRow row, ErasureIds ids, Arena *
         const bool is_searched = !whose.data || !letter_is_one_readable_object(tx, &row);
         const Text bytes = is_searched ? letter_bytes(tx, &row) : TEXT_NONE, lower = arena_lower(tx->arena, bytes);
         Text *integers = NULL;
-        const size_t integer_count = is_searched ? letter_integers(&row, tx->arena, &integers) : 0;
+        const size_t integer_count = is_searched ? letter_integers(tx, &row, &integers) : 0;
         bool is_text = value.len == 0 || !(memchr(value.data, '\0', value.len) || record_file_is_binary(value));
         bool is_theirs = false, is_named = false;
         for (const Text *id = ids.items; id < ids.items + ids.count; id++) {
@@ -412,7 +424,7 @@ static int bytes_are_forgotten(const Txn *tx, Text bytes)
 static int letter_names_erased_customer(const Txn *tx, const DeadLetterRow *row)
 {
         Text *integers;
-        const size_t count = letter_integers(row, tx->arena, &integers);
+        const size_t count = letter_integers(tx, row, &integers);
         int r = 0;
         for (size_t i = 0; i < count && i < IDS_TRIED_MAX && r == 0; i++)
                 r = is_forgotten(tx, integers[i], WALL_NONE);

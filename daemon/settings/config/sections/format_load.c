@@ -93,6 +93,23 @@ static Framing framing_parse(Text framing)
         return text_is(framing, "prefix") ? FRAMING_PREFIX : FRAMING_AUTO;
 }
 
+static KeyType key_type_read(Loader *l, const Setting *group)
+{
+        static const char *const NAMES[KEY_TYPE_MAX] = {
+                [KEY_TYPE_TEXT] = "text",   [KEY_TYPE_JSON] = "json",     [KEY_TYPE_INT32] = "int32",
+                [KEY_TYPE_INT64] = "int64", [KEY_TYPE_SCHEMA] = "schema",
+        };
+        const Setting *written = setting_get(group, "key_type");
+        if (!written)
+                return KEY_TYPE_DETECTED;
+        if (text_is(written->text, NAMES[KEY_TYPE_SCHEMA]) && !l->config->kafka.registry)
+                setting_error(l, written, "key_type \"schema\" needs kafka.schema_registry");
+        for (KeyType type = KEY_TYPE_TEXT; type < KEY_TYPE_MAX; type++)
+                if (text_is(written->text, NAMES[type]))
+                        return type;
+        return KEY_TYPE_DETECTED;
+}
+
 void load_source_format(Loader *l, const Setting *group, Source *source)
 {
         const RegistryConfig *registry = l->config->kafka.registry;
@@ -105,6 +122,7 @@ void load_source_format(Loader *l, const Setting *group, Source *source)
                 .schema = schema_read(l, group),
                 .message_type = setting_text(group, "message_type"),
                 .framing = framing_parse(framing),
+                .key_type = key_type_read(l, group),
         };
         record_parts_find(l, source, format);
         if (message && format->schema && !schema_has_message(format->schema, message->text))
@@ -113,7 +131,9 @@ void load_source_format(Loader *l, const Setting *group, Source *source)
                 format->split = split_read(l, split);
         else
                 unsplit_array_check(l, group, source);
-        if (registry || format->schema || split || format->uses_key || format->header_count > 0)
+        /* An erasure searches the keys of dead letters by their type, even if no field is mapped to the key. */
+        const bool reads_key = format->uses_key || format->key_type != KEY_TYPE_DETECTED;
+        if (registry || format->schema || split || reads_key || format->header_count > 0)
                 source->format = format;
 }
 
