@@ -384,6 +384,15 @@ static void descriptors_look(Service *s)
                 notice_log_plain(before > 0 ? NOTICE_DESCRIPTORS_AGAIN : NOTICE_DESCRIPTORS_OUT, ABOUT_NOTHING);
 }
 
+/* Before the service has started, the event loop runs only in service_await(), while the worker opens the database. A
+ * backup, a migration or a wait for PostgreSQL takes as long as it takes, and a restart would only begin it again. The
+ * worker cannot report this itself, because one statement or a stalled disk may block it. */
+static void start_timeout_extend(void)
+{
+        const Span extension = span_times(SPAN_SECOND, 90); /* The rest of the start gets the unit's whole timeout. */
+        (void)sd_notifyf(0, "EXTEND_TIMEOUT_USEC=%lld", (long long)extension.us);
+}
+
 /* As exact as need be: timers that may come together wake the processor once, on the second. */
 static int on_tick(sd_event_source *source, uint64_t usec UNUSED, void *userdata)
 {
@@ -395,8 +404,10 @@ static int on_tick(sd_event_source *source, uint64_t usec UNUSED, void *userdata
         notice_flush(false);
         case_log_flush(&s->case_log, clock_mono(), false);
         webhooks_tick(s->webhooks);
-        if (!s->committer)
+        if (!s->committer) {
+                start_timeout_extend();
                 return 0;
+        }
         committer_watch(s->committer);
         descriptors_look(s);
         company_tick(s);

@@ -116,13 +116,13 @@ static void database_await(Service *service, Attempt *a, WaitNotice *wait)
 {
         uint64_t logged_hash = 0;
 
+        (void)sd_notify(0, "STATUS=opening the database; after an upgrade, this includes its migration");
         service_await(service, database_open_attempt, a);
         while (a->error == -ENOTCONN) {
                 if (text_hash(a->message) != logged_hash)
                         notice_log(NOTICE_STORE_WAITING, ABOUT_NOTHING, TEXT_F, TEXT_ARG(a->message));
                 logged_hash = text_hash(a->message);
-                (void)sd_notifyf(0, "STATUS=waiting: " TEXT_F "\nEXTEND_TIMEOUT_USEC=%lld", TEXT_ARG(a->message),
-                                 (long long)SPAN_HOUR.us);
+                (void)sd_notifyf(0, "STATUS=waiting: " TEXT_F, TEXT_ARG(a->message));
                 wait_notice_update(wait, a->config, a->message);
                 service_await(service, database_open_attempt, a);
         }

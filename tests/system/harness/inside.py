@@ -37,6 +37,7 @@ OUTSIDE = {
     "test_common_tasks": "they boot machines of their own",
     "test_offline": "closedloopd -t --offline runs in CI, and starts no daemon",
     "test_credentials": "they use the machine of test_unit",
+    "test_long_start": "they put the daemon into the unit themselves, with a shorter timeout",
     "test_admin": "they suspend and restore by hand, or use the machine of test_unit",
     "test_poll_presets": "init writes credentials that only root reads; the tests' unit has no LoadCredential= for them",
     "test_push_recipes": "init writes credentials that only root reads; the tests' unit has no LoadCredential= for them",

@@ -37,8 +37,7 @@ static int batch_run(Store *store, const Backfill *backfill)
         int r = store_meta_get(store, backfill->key, scratch, &stored);
         if (r < 0 || !text_integer(stored, &last))
                 return r;
-        (void)sd_notifyf(0, "STATUS=upgrading the database: %lld cases left\nEXTEND_TIMEOUT_USEC=%lld", (long long)last,
-                         (long long)span_times(SPAN_MINUTE, 2).us);
+        (void)sd_notifyf(0, "STATUS=upgrading the database: %lld cases left", (long long)last);
         const int64_t left = last - BATCH_CASES;
         r = backfill->run(store, left + 1, last, scratch);
         if (r >= 0)
