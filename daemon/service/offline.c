@@ -9,6 +9,7 @@
 
 #include "base/clock.h"
 #include "config/channel_usage.h"
+#include "config/credential_directory.h"
 #include "config/team_channel.h"
 #include "engine/change.h"
 #include "engine/in_force.h"
@@ -32,6 +33,7 @@ static void warnings_print(const Config *config, Arena *arena)
         channel_warnings_write(config, &warnings);
         team_warnings_write(config, clock_wall(), &warnings);
         config_write_unused(config, NULL, &warnings);
+        credential_directory_warn(config->folder, &warnings);
         fputs(buffer_text(&warnings).data, stderr);
 }
 

@@ -1,6 +1,7 @@
 /* problems.c - finds the current problems of this instance, and passes them to the operators. */
 #include "base/clock.h"
 #include "base/memory.h"
+#include "config/credential_directory.h"
 #include "config/operators.h"
 #include "config/vacancies.h"
 #include "deliver/oauth.h"
@@ -357,6 +358,9 @@ static void maintenance_problems_add(const Service *s, Problems *list)
         else if (s->reload_failed)
                 problems_add(list, NOTICE_RELOAD_REFUSED, "the configuration", TEXT_NONE, WALL_NONE);
         restart_problems_add(s, list);
+        const Text unloadable = credential_directory_fault(s->own->folder, list->arena);
+        if (unloadable.data)
+                problems_add(list, NOTICE_CREDENTIALS_UNLOADABLE, "the credentials directory", unloadable, WALL_NONE);
 }
 
 /* Adds one problem for another instance, naming the first of its problems that this instance does not have. */

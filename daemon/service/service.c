@@ -12,6 +12,7 @@
 #include "base/memory.h"
 #include "base/notice.h"
 #include "commands/action_json.h"
+#include "config/credential_directory.h"
 #include "deliver/oauth.h"
 #include "engine/engine.h"
 #include "engine/in_force.h"
@@ -157,6 +158,7 @@ static void reload_warn(Service *s, Reload *reload, Buffer *words)
         config_write_unused(reload->config, s->config, words);
         const Text keys = reload->restart_keys = restart_keys(s, reload->config, reload->arena);
         webhooks_warn_of_addresses(s->config, reload->config, words);
+        credential_directory_warn(reload->config->folder, words);
         if (!keys.data)
                 return;
         buffer_putf(words, "warning: " TEXT_F ": a restart is needed before this change takes effect\n",

@@ -6,22 +6,15 @@
 #include <unistd.h>
 
 #include "base/encoding.h"
+#include "config/credential_directory.h"
 #include "config/loader.h"
 #include "files/file.h"
-
-static const char UNIT_PREFIX[] = "closedloop";
 
 enum {
         SECRET_BYTES_MAX = 65536
 };
 
 #define fail(l, where, ...) (setting_error(l, (where), __VA_ARGS__), false)
-
-/* The image sets this variable. */
-static bool is_in_container(void)
-{
-        return getenv("CLOSEDLOOP_CONTAINER") != NULL;
-}
 
 /* Where the administrator stores a credential. */
 static Text credential_original(const Loader *l, Text name)
@@ -69,6 +62,11 @@ static bool credential_name_check(Loader *l, const Setting *where, Text name, co
 {
         if (memchr(name.data, '/', name.len) || text_starts(name, TEXT(".")))
                 return fail(l, where, "%s is not a valid file name", what);
+
+        /* A daemon that is starting has got past systemd, or does not run under it. It reports a problem instead. */
+        const char *fault = l->purpose.is_start ? NULL : credential_name_fault(name);
+        if (fault)
+                return fail(l, where, "%s: %s. Rename the file, or the service will not start again", what, fault);
         return true;
 }
 
@@ -102,27 +100,26 @@ static const char *credential_path(Loader *l, const Setting *where, Text name, c
         const char *original = credential_original(l, name).data;
         if (access(original, R_OK) == 0)
                 return original;
-        /* How systemd names what it loads from a folder, see the unit. */
-        const char *prefixed = arena_textf(l->scratch, "%s/%s_" TEXT_F, folder, UNIT_PREFIX, TEXT_ARG(name)).data;
+        const char *prefixed = arena_textf(l->scratch, "%s/" CREDENTIAL_PREFIX TEXT_F, folder, TEXT_ARG(name)).data;
         struct stat copy;
         if (stat(prefixed, &copy) == 0) {
                 copy_note(l, name, &copy);
                 return prefixed;
         }
-        if (!is_in_container() && access(original, F_OK) == 0)
+        if (!process_is_in_container() && access(original, F_OK) == 0)
                 restart_key_note(l, name);
-        return is_in_container() && !is_absent(original) ? original : path;
+        return process_is_in_container() && !is_absent(original) ? original : path;
 }
 
 static const char *read_hint(const Loader *l, const char *path, const Secret *secret, int error)
 {
-        if (error == -EACCES && is_in_container())
+        if (error == -EACCES && process_is_in_container())
                 return arena_textf(l->scratch, "; the container's user %u must be able to read the file and enter its directory",
                                    (unsigned)geteuid()).data;
         const Text original = credential_original(l, secret->name);
         if (secret->kind != SECRET_CREDENTIAL || error != -ENOENT || text_is(original, path))
                 return "";
-        if (is_in_container())
+        if (process_is_in_container())
                 return arena_textf(l->scratch, "; mount a secret there, or add the file %s to the mounted configuration",
                                    original.data).data;
         /* Of root-only files, a running service sees only the copies that systemd made when it started. */

@@ -20,6 +20,7 @@
 #include "classify/classify.h"
 #include "commands/command.h"
 #include "config/config.h"
+#include "config/credential_directory.h"
 #include "deliver/oauth.h"
 #include "deliver/pages_probe.h"
 #include "deliver/probe.h"
@@ -228,6 +229,10 @@ static void secrets_look(Doctor *d)
         int faults = d->counts[LEVEL_FAULT];
         for (size_t i = 0; i < d->config->secret_count; i++)
                 secret_look(d, &d->config->secrets[i], &good);
+        const Text unloadable = credential_directory_fault(d->config->folder, d->arena);
+        if (unloadable.data)
+                find(d, LEVEL_FAULT, "secrets", "Rename or remove the file, or the service will not start again.", TEXT_F,
+                     TEXT_ARG(unloadable));
         if (d->lacks_secrets)
                 root_note(d, "secrets", "the secrets and the logins to Kafka, PostgreSQL, the survey platforms, the "
                                         "channels and the inbox");

@@ -73,7 +73,7 @@ static void credentials_grant_to_group(const FileWriter *w)
         for (size_t i = 0; group && i < w->count; i++) {
                 const Text path = w->created[i];
                 if (text_starts(path, folder) && chown(path.data, 0, group->gr_gid) == 0 && text_equal(path, folder))
-                        (void)chmod(path.data, 02710);
+                        (void)chmod(path.data, 02750);
         }
 }
 

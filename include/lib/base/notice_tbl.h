@@ -107,6 +107,12 @@
           "A reload changed options that are read only at startup, or a credential that only root can read has " \
           "changed.", \
           "Run systemctl restart closedloopd. No data is lost in a restart.") \
+        X(CREDENTIALS_UNLOADABLE, WARNING, "a8921a5d41194e09b8e38769bcac66b0", \
+          "the service would not start again", \
+          "The credentials directory has a file that systemd refuses, because of its name or its size. systemd " \
+          "then fails the next start with status 243/CREDENTIALS, even if nothing uses the file.", \
+          "Rename the file or move it elsewhere before the next restart or boot. A name must be ASCII without a " \
+          "colon, and all files together at most 1 MiB.") \
         X(CONTROL_GROUP_UNKNOWN, WARNING, "22ae45ec266547579781d4bc36bfc8e8", \
           "the group of the control socket does not exist", \
           "control.group names an unknown system group. Only root and the daemon's user can use closedloopctl.", \

@@ -20,6 +20,7 @@
         X(PART_KEPT,            "config_partly_rejected",   PROBLEM, NONE,  ABSENT,    CONFIG,   INSTANCE) \
         X(ABSENCES_SKIPPED,     "absences_skipped",         PROBLEM, NONE,  ABSENT,    OTHER,    INSTANCE) \
         X(RESTART_NEEDED,       "restart_needed",           PROBLEM, SHORT, ABSENT,    OTHER,    INSTANCE) \
+        X(CREDENTIALS_UNLOADABLE, "credentials_unloadable", PROBLEM, NONE,  ABSENT,    OTHER,    INSTANCE) \
         X(CATCH_ALL_LEFT,       "catch_all_left",           PROBLEM, SHORT, ABSENT,    OTHER,    SHARED) \
         X(OPERATORS_LEFT,       "operators_left",           PROBLEM, SHORT, ABSENT,    OTHER,    SHARED) \
         X(CONFIG_DIFFERS,       "config_differs",           PROBLEM, LONG,  ABSENT,    OTHER,    SHARED) \

@@ -304,7 +304,7 @@ def test_a_survey_is_added_and_a_release_is_rolled_back(env: Env):
     assert not company.machine.file("/etc/closedloop/rules.d").exists()
     assert company.read("/etc/closedloop/credentials/link-key").strip() == "rotated-" * 4
     assert company.sh("cd /etc/closedloop; stat -c '%a %G' . credentials credentials/link-key").split("\n")[:3] == [
-        "750 closedloop-admin", "2710 closedloop", "440 closedloop"]
+        "750 closedloop-admin", "2750 closedloop", "440 closedloop"]
     company.complain("Lena")
     assert len(company.ctl("cases")) == 2 and len(company.mails("ana", "Marta")) == 1
 

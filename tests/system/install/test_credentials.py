@@ -85,3 +85,49 @@ def test_a_change_is_noticed_in_a_directory_that_the_service_cannot_enter(env: E
     assert restart_needed(found, "status") == []
     store(found, NEW, "0440")
     assert restart_needed(found, "reload") == ["credentials/link-key"] and working_keys(found) == [OLD]
+
+
+def problems(found: Machine) -> str:
+    return found.run("closedloopctl", "--json", "status").stdout
+
+
+def test_a_name_that_systemd_refuses_is_refused_before_the_next_start(env: Env):
+    found = started("0440")
+    found.drop_in("[Service]", "Restart=no")
+    main = found.file("/etc/closedloop/closedloopd.conf")
+    good = main.read_text(encoding="utf-8")
+    for name, is_valid in {"link-jürgen": False, "link-09:30": False, "k" * 245: False, "k" * 244: True, "link key~(2)": True}.items():
+        path = f"/etc/closedloop/credentials/{name}"
+        found.ask("cp", "-p", FILE, path)
+        main.write_text(good.replace('"link-key"', f'"{name}"'), encoding="utf-8")
+        for command in ["closedloopd", "-t"], ["closedloopd", "-t", "--offline"], ["closedloopctl", "reload"]:
+            done = found.run(*command)
+            assert done.returncode == (0 if is_valid else 78) and ("systemd refuses" in done.stderr) != is_valid, done
+
+        main.write_text(good, encoding="utf-8")
+        assert (found.run("systemctl", "restart", UNIT).returncode == 0) == is_valid, f"systemd agrees about {name}"
+        found.ask("rm", path)
+        found.ask("systemctl", "start", UNIT)
+
+
+def test_an_unused_file_that_would_block_the_next_start_is_reported(env: Env):
+    found = started("0440")
+    found.drop_in("[Service]", "Restart=no")
+    # systemd skips hidden files and symbolic links.
+    found.ask("sh", "-ec", "cd /etc/closedloop/credentials; mkdir .alt-ä; touch .jürgen .alt-ä/ö; ln -s link-key schlüssel")
+    found.ask("systemctl", "restart", UNIT)
+    assert "credentials_unloadable" not in problems(found)
+
+    for name, command in {"smtp-09:30": "install -m 0400 link-key smtp-09:30", "old/jürgen": "install -d -m 0750 old; touch old/jürgen",
+                          "dump": "head -c 1048570 /dev/zero >dump"}.items():
+        found.ask("sh", "-ec", f"cd /etc/closedloop/credentials; {command}")
+        assert "credentials_unloadable" in problems(found) and name in problems(found)
+        for done in found.run("closedloopd", "-t"), found.run("closedloopctl", "reload"):
+            assert done.returncode == 0 and name in done.stdout + done.stderr, done
+        findings = json.loads(found.run("closedloopctl", "--json", "doctor").stdout)["findings"]
+        assert [f["level"] for f in findings if f["check"] == "secrets"] == ["fault"], findings
+
+        assert found.run("systemctl", "restart", UNIT).returncode != 0 and found.show("ExecMainStatus") == "243", name
+        found.ask("rm", f"/etc/closedloop/credentials/{name}")
+        found.ask("systemctl", "start", UNIT)
+        assert "credentials_unloadable" not in problems(found)

@@ -139,7 +139,7 @@ def package_lifecycle(env: Env, release: str) -> None:
     state = "stat -c '%a %G' /etc/closedloop /etc/closedloop/credentials; find /etc/closedloop -type f | sort | xargs md5sum"
     server.sh("echo >>/etc/closedloop/holidays/gb.ics; echo secret >/etc/closedloop/credentials/smtp")
     before, pid = server.sh(state), machine.show("MainPID")
-    assert before.startswith("750 closedloop-admin\n2710 closedloop\n"), before
+    assert before.startswith("750 closedloop-admin\n2750 closedloop\n"), before
     server.sh("dpkg -i closedloopd_*.deb")
     assert server.sh(state) == before
     assert machine.show("MainPID") not in ("0", pid) and machine.show("UnitFileState") == "enabled"

@@ -93,7 +93,7 @@ def test_the_unit_can_do_no_more_than_it_needs(env: Env):
     user = found.ask("id", "-u", "closedloop").strip()
     assert status["Uid"].split()[0] == user != "0"
     wanted = {"/var/lib/closedloop": "700 closedloop closedloop-admin", "/run/closedloop": "750 closedloop closedloop-admin",
-              "/etc/closedloop": "750 root closedloop-admin", "/etc/closedloop/credentials": "2710 root closedloop",
+              "/etc/closedloop": "750 root closedloop-admin", "/etc/closedloop/credentials": "2750 root closedloop",
               "/var/lib/closedloop/closedloop.db": "600 closedloop closedloop-admin",
               "/etc/closedloop/closedloopd.conf": "644 root root"}
     for path, mode in wanted.items():
