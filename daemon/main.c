@@ -77,6 +77,11 @@ static const Mode MODES[] = {
           .run = offline_repeat_erasures,
           .usage = "[-c FILE] --forget LIST",
           .about = "reapply the erasures in LIST at the next start" },
+        { .name = "prune-people",
+          .purpose = LOAD_TO_RECOVER,
+          .run = offline_prune_people,
+          .usage = "[-c FILE] --prune-people",
+          .about = "forget the former people who have no history" },
         { .name = "stories", .takes_file = true, .run = offline_run_scenarios },
         { .letter = 'h', .name = "help", .run = help_mode },
 };

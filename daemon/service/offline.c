@@ -15,6 +15,7 @@
 #include "engine/in_force.h"
 #include "rehearsal/stories.h"
 #include "service/exit_code.h"
+#include "service/people_prune.h"
 #include "service/recovery.h"
 #include "store/file.h"
 #include "text/sink.h"
@@ -172,4 +173,12 @@ int offline_repeat_erasures(Invocation *invocation)
         Text message = TEXT_NONE;
         const int r = recovery_add_to_erasure_journal(invocation->config, invocation->file, arena, &message);
         return result_print(r, message);
+}
+
+int offline_prune_people(Invocation *invocation)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(4096);
+        Text message = TEXT_NONE;
+        const int r = people_prune(invocation->config, arena, &message);
+        return result_print(r, sink_terminal(arena, message));
 }

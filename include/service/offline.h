@@ -21,3 +21,6 @@ int offline_restore_backup(Invocation *invocation);
 
 /* Adds the erasures in invocation->file to the journal that the next start applies. */
 int offline_repeat_erasures(Invocation *invocation);
+
+/* See service/people_prune.h. */
+int offline_prune_people(Invocation *invocation);

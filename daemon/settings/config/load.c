@@ -386,6 +386,11 @@ int config_load_trial_with(const char *path, WallTime now, const AddedFile *adde
         return config_make(path, now, NULL, (Purpose){ .is_trial = true, .added = added }, report, ret);
 }
 
+int config_load_trial_with_people(const char *path, WallTime now, Text known_people, Report *report, Config **ret)
+{
+        return config_make(path, now, NULL, (Purpose){ .is_trial = true, .known_people = known_people }, report, ret);
+}
+
 int config_load_offline(const char *path, WallTime now, Report *report, Config **ret)
 {
         const Purpose purpose = { .is_trial = true, .is_offline = true, .known_people = TEXT("[]"), .needs_room = true };

@@ -14,6 +14,7 @@ enum {
         RESTART_MARGIN_BYTES = 3 << 20,  /* By this much the next start may differ from the last. */
         SMALL_CONFIG_BYTES = 3 << 20,    /* A smaller configuration is never the cause of a memory shortage. */
         KNOWN_PEOPLE_COPIES = 6,         /* Copies of Config.known_people while the database stores or compares it. */
+        FORMER_PEOPLE_NOTABLE = 1000,    /* Fewer former people need too little memory to be mentioned. */
         EDITION_COPIES = 3,              /* Copies of the shared files on their way to PostgreSQL. */
         SOURCE_SERVICE_BYTES = 96 << 10, /* The statistics of its mapping, and librdkafka's state of its topic. */
 };
@@ -129,6 +130,37 @@ const char *memory_shortage_text(Text file, Arena *arena)
                 .data;
 }
 
+#define PRUNE_REMEDY "stop the service and run closedloopd --prune-people"
+
+/* The record of known people is charged to their table, however few rows that has now. */
+static bool former_people_are_the_cause(const Loader *l, Text file)
+{
+        if (l->former_people_count < FORMER_PEOPLE_NOTABLE || !text_equal(file, setting_text(l->tree->main, "people")))
+                return false;
+        const Text table = l->config->lists[LIST_PEOPLE];
+        size_t line_count = 0;
+        for (size_t i = 0; i < table.len; i++)
+                line_count += table.data[i] == '\n';
+        return l->former_people_count > MAX_OF(line_count, l->present_people_count);
+}
+
+static const char *shortage_describe(const Loader *l, Text file)
+{
+        if (former_people_are_the_cause(l, file))
+                return arena_textf(l->scratch,
+                                   "the record of %zu former people, whose rows were removed from this table, is too "
+                                   "large for the memory limit of %lld MiB; raise the limit, or " PRUNE_REMEDY,
+                                   l->former_people_count, (long long)(memory_limit() >> 20))
+                        .data;
+        const char *shortage = memory_shortage_text(file, l->scratch);
+        if (l->former_people_count < FORMER_PEOPLE_NOTABLE)
+                return shortage;
+        return arena_textf(l->scratch,
+                           "%s. The record of %zu former people needs memory too; to shrink it, " PRUNE_REMEDY,
+                           shortage, l->former_people_count)
+                .data;
+}
+
 void loader_report_shortage(Loader *l)
 {
         const Text file = costliest_file(l);
@@ -136,7 +168,7 @@ void loader_report_shortage(Loader *l)
                 is_reload(l)
                         ? ". A reload keeps both the old and the new configuration in memory, so a restart needs less"
                         : "";
-        report_error(l->report, file, 0, "%s%s", memory_shortage_text(file, l->scratch), advice);
+        report_error(l->report, file, 0, "%s%s", shortage_describe(l, file), advice);
 }
 
 /* ---- room to run ------------------------------------------------------------------------------------------------- */

@@ -310,3 +310,67 @@ int store_people_rename(Store *store, Rename *renames, size_t count, WallTime no
                 r = absences_rename(&x, arena);
         return r < 0 ? r : columns_rename(&x, arena);
 }
+
+/* ---- who is mentioned -------------------------------------------------------------------------------------------- */
+
+typedef struct MentionSearch {
+        const Text *ids; /* sorted */
+        size_t count;
+        bool *is_mentioned;
+        Arena *scratch;
+} MentionSearch;
+
+static void mention_mark(const MentionSearch *search, Text id)
+{
+        const Text *found = id.len > 0 ? bsearch(&id, search->ids, search->count, sizeof(Text), text_order) : NULL;
+        if (found)
+                search->is_mentioned[found - search->ids] = true;
+}
+
+static int column_value_visit(const void *row, void *userdata)
+{
+        mention_mark(userdata, *(const Text *)row);
+        return 0;
+}
+
+/* Any string counts, so a customer with a person's ID does too. */
+static void json_mentions_mark(const MentionSearch *search, const JsonValue *value)
+{
+        mention_mark(search, json_text(value));
+        for (JsonWalk walk = json_walk(value); json_next(&walk);)
+                json_mentions_mark(search, walk.value);
+}
+
+static int event_detail_visit(const void *row, void *userdata)
+{
+        const MentionSearch *search = userdata;
+        const JsonValue *detail;
+        arena_reset(search->scratch);
+        if (json_read_in(search->scratch, *(const Text *)row, &detail) == JSON_FAULT_NONE)
+                json_mentions_mark(search, detail);
+        return 0;
+}
+
+/* clang-format off */
+#define KEYED_SELECT(table, column, rows, key) " UNION SELECT " #column " FROM " #table " WHERE " rows
+#define OTHER_SELECT(table, column) " UNION SELECT " #column " FROM " #table
+STATEMENT(SQL_PERSON_COLUMNS, SCAN, "SELECT {text} FROM (SELECT owner AS text FROM cases"
+          KEYED_COLUMNS(KEYED_SELECT) OTHER_COLUMNS(OTHER_SELECT) ") AS found WHERE text IS NOT NULL");
+/* clang-format on */
+STATEMENT(SQL_EVENT_DETAILS, SCAN, "SELECT detail AS {text} FROM case_event WHERE detail IS NOT NULL");
+
+int store_people_mark_mentioned(Store *store, const Text *ids, size_t count, bool *is_mentioned)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
+        MentionSearch search = { ids, count, is_mentioned, scratch };
+        Absence *absences = NULL;
+        const int absence_count = store_absences(store, scratch, &absences);
+        if (absence_count < 0)
+                return absence_count;
+        for (int i = 0; i < absence_count; i++) {
+                mention_mark(&search, absences[i].person);
+                mention_mark(&search, absences[i].delegate);
+        }
+        const int r = rows_visit(store->db, &SQL_PERSON_COLUMNS, NULL, column_value_visit, &search);
+        return r < 0 ? r : rows_visit(store->db, &SQL_EVENT_DETAILS, NULL, event_detail_visit, &search);
+}

@@ -12,6 +12,8 @@
 
 /* Loads the stored Config.known_people. *ret is absent if nothing is stored yet. */
 int renumbering_record(Store *store, Arena *arena, Text *ret) MUST_CHECK;
+/* Replaces it with a record in which nobody's ID has changed. Call it inside a transaction. */
+int renumbering_record_replace(Store *store, Text record) MUST_CHECK;
 
 /* Replaces the changed IDs, records the changed email addresses, and stores the new list of people. Call it inside a
  * transaction, and reload STALE_ADDRESSES afterwards. Returns how many people were renamed. */

@@ -463,6 +463,9 @@ typedef struct AddedFile {
         Text name, content; /* The name is relative to the main file's folder. */
 } AddedFile;
 
+/* The same trial, with this record in place of the stored Config.known_people. */
+int config_load_trial_with_people(const char *path, WallTime now, Text known_people, Report *report,
+                                  Config **ret) MUST_CHECK;
 /* The same trial, as if these files had been added. */
 int config_load_trial_with(const char *path, WallTime now, const AddedFile *added, Report *report,
                            Config **ret) MUST_CHECK;

@@ -28,6 +28,9 @@ typedef struct KnownPerson {
  * reserved IDs. */
 bool known_people_record_is_old(Text record);
 
+/* Returns whether this entry of the record is of somebody whose row has been removed. */
+bool known_entry_is_former(const JsonValue *entry);
+
 /* Loads the record of the previous load. Call this function and the following ones in the order of their
  * declarations. */
 void known_people_load(Loader *l, const CsvColumn *columns);

@@ -94,6 +94,7 @@ struct Loader {
         ListTable *tables;
         struct FieldLookup *lookups; /* those of config->fields */
         struct KnownPeople *known;
+        size_t present_people_count, former_people_count; /* in the record of the previous load */
         SeenFile *seen, *seen_for_tree; /* the last one first */
         uint64_t mark;
         Text charged_file;

@@ -55,6 +55,7 @@ OUTSIDE = {
     "test_fatal_notice:test_a_second_daemon_that_is_started_by_mistake_reports_nothing": "it starts a second daemon by hand",
     "test_table_memory": "they start the daemon through prlimit",
     "test_overdue_memory": "they start the daemon through prlimit",
+    "test_former_people": "they start the daemon through prlimit, and run closedloopd --prune-people by hand",
     "test_load_memory": "they start the daemon through prlimit, or in a control group of their own",
     "test_check": "closedloopd -t is run by hand, by whoever edits the configuration",
     "test_pressure:test_without_file_descriptors_the_loop_rests_and_status_still_answers":

@@ -14,6 +14,11 @@ int renumbering_record(Store *store, Arena *arena, Text *ret)
         return store_meta_get(store, RECORD, arena, ret);
 }
 
+int renumbering_record_replace(Store *store, Text record)
+{
+        return store_meta_set(store, RECORD, record);
+}
+
 /* Messages to customers are stored with this recipient, and would be sent again under another. The cases of a person
  * or group with that ID are routed again instead. */
 static bool is_customers_recipient(Text id)

@@ -97,6 +97,26 @@ bool known_people_record_is_old(Text record)
         return record.len == 0 || !memmem(record.data, record.len, key.data, key.len);
 }
 
+bool known_entry_is_former(const JsonValue *entry)
+{
+        return member_day_number(entry, "dropped_day") > 0;
+}
+
+/* It searches the text, because parsing it may be what exceeds the memory limit. A quote inside a value is escaped, so
+ * only a member's name can match. */
+static void entries_count(Loader *l, Text record)
+{
+        const Text key = TEXT("\"dropped_day\":");
+        l->present_people_count = l->former_people_count = 0;
+        for (const char *at; record.len > 0 && (at = memmem(record.data, record.len, key.data, key.len));) {
+                record = text_from_offset(record, (size_t)(at - record.data) + key.len);
+                if (text_starts(record, TEXT("0")))
+                        l->present_people_count++;
+                else
+                        l->former_people_count++;
+        }
+}
+
 bool known_people_ignore_status(const Loader *l)
 {
         return l->known->ignores_status;
@@ -112,6 +132,7 @@ void known_people_load(Loader *l, const CsvColumn *columns)
                 (void)!file_read(arena,
                                  arena_join(arena, l->config->sqlite_path, TEXT(".in-force/" KNOWN_PEOPLE_FILE)).data,
                                  RECORD_BYTES_MAX, &text);
+        entries_count(l, text);
         if (!text.data || json_read_in(arena, text, &list) != JSON_FAULT_NONE)
                 list = NULL;
         *known = (KnownPeople){ columns,
