@@ -66,11 +66,11 @@ static int instances_check(Store *store, Arena *arena, Text *reterr_message)
 /* ---- who stays --------------------------------------------------------------------------------------------------- */
 
 /* The people of the record, sorted by ID. */
-typedef struct Candidates {
+typedef struct RecordPeople {
         Text *ids;
         bool *is_kept;
         size_t count;
-} Candidates;
+} RecordPeople;
 
 static Text entry_text(const JsonValue *entry, const char *name)
 {
@@ -78,13 +78,13 @@ static Text entry_text(const JsonValue *entry, const char *name)
 }
 
 /* Returns NULL if nobody has the ID. */
-static bool *kept_flag_find(const Candidates *all, Text id)
+static bool *kept_flag_find(const RecordPeople *all, Text id)
 {
         const Text *found = id.len > 0 ? bsearch(&id, all->ids, all->count, sizeof(Text), text_order) : NULL;
         return found ? &all->is_kept[found - all->ids] : NULL;
 }
 
-static bool entry_is_kept(const Candidates *all, const JsonValue *entry)
+static bool entry_is_kept(const RecordPeople *all, const JsonValue *entry)
 {
         const bool *is_kept = kept_flag_find(all, entry_text(entry, "id"));
         return !known_entry_is_former(entry) || !is_kept || *is_kept;
@@ -92,7 +92,7 @@ static bool entry_is_kept(const Candidates *all, const JsonValue *entry)
 
 /* Escalations and operator notices pass from a person who has left to their superiors, who may have left too. Returns
  * whether it has kept somebody else. */
-static bool superiors_keep(const Candidates *all, const JsonValue *record)
+static bool superiors_keep(const RecordPeople *all, const JsonValue *record)
 {
         static const char *const SUPERIORS[] = { "manager", "director" };
         bool has_changed = false;
@@ -109,7 +109,7 @@ static bool superiors_keep(const Candidates *all, const JsonValue *record)
 }
 
 /* A setting that names a former person still has an effect: `operators` passes to their manager, for example. */
-static void named_people_keep(const Candidates *all, const Roster *roster, const Setting *setting)
+static void named_people_keep(const RecordPeople *all, const Roster *roster, const Setting *setting)
 {
         if (setting->type == SETTING_TEXT) {
                 bool *is_kept = kept_flag_find(all, roster_resolve_with_leavers(roster, setting->text));
@@ -120,10 +120,10 @@ static void named_people_keep(const Candidates *all, const Roster *roster, const
                 named_people_keep(all, roster, child);
 }
 
-static int candidates_find(Store *store, const Config *config, const JsonValue *record, Arena *arena, Candidates *ret)
+static int candidates_find(Store *store, const Config *config, const JsonValue *record, Arena *arena, RecordPeople *ret)
 {
-        Candidates all = { .ids = arena_array(arena, Text, json_count(record) + 1),
-                           .is_kept = arena_array(arena, bool, json_count(record) + 1) };
+        RecordPeople all = { .ids = arena_array(arena, Text, json_count(record) + 1),
+                             .is_kept = arena_array(arena, bool, json_count(record) + 1) };
         for (JsonWalk walk = json_walk(record); json_next(&walk);)
                 if (entry_text(walk.value, "id").len > 0)
                         all.ids[all.count++] = entry_text(walk.value, "id");
@@ -146,7 +146,7 @@ typedef struct Pruned {
         size_t removed_count, kept_count; /* of former people */
 } Pruned;
 
-static Pruned record_prune(const JsonValue *record, const Candidates *all, Arena *arena)
+static Pruned record_prune(const JsonValue *record, const RecordPeople *all, Arena *arena)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         Pruned pruned = { 0 };
@@ -210,7 +210,7 @@ static int stored_record_prune(Store *store, const Config *config, Arena *arena,
                 return 0;
         }
 
-        Candidates all;
+        RecordPeople all;
         r = candidates_find(store, config, record, arena, &all);
         if (r < 0)
                 return r;
