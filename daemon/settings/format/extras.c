@@ -15,7 +15,8 @@ static bool is_json_document(Text bytes, JsonLimits limits, Arena *arena)
         const JsonValue *root;
         if (!text_starts(trimmed, TEXT("{")) && !text_starts(trimmed, TEXT("[")) && !text_starts(trimmed, TEXT("\"")))
                 return false;
-        return json_read(arena, trimmed, limits, &root) == JSON_FAULT_NONE;
+        /* The parser would replace the bytes of a binary key, and different keys could become equal. */
+        return text_is_utf8(trimmed) && json_read(arena, trimmed, limits, &root) == JSON_FAULT_NONE;
 }
 
 static Text string_json(Text text, Arena *arena)
