@@ -6,6 +6,8 @@
 
 #include <cmocka.h>
 #include <endian.h>
+#include <openssl/core_names.h>
+#include <openssl/evp.h>
 #include <stdlib.h>
 
 #include "rehearsal/stage.h"
@@ -296,23 +298,20 @@ static void two_databases_store_different_hashes_for_one_id(void **state UNUSED)
 }
 
 /* The hashes are stored, so the function must never change. */
-static void siphash_gives_the_stored_values(void **state UNUSED)
+static void siphash_agrees_with_openssl(void **state UNUSED)
 {
-        static const char message[] = "the quick brown fox \xff\x80 jumps over the dog";
-        static const struct {
-                size_t len;
-                uint64_t hash;
-        } rows[] = {
-                { 0, UINT64_C(0xe5781a9a4d909a8c) },
-                { 7, UINT64_C(0xd58137a8672ccc44) },
-                { 8, UINT64_C(0x2a57496dc66dad39) },
-                { 41, UINT64_C(0x39b70e32b1d82ac4) },
-        };
-        const SipKey key = { { UINT64_C(0x3736353433323130), UINT64_C(0x6665646362613938) } };
-        SipHasher *hasher = siphasher_new();
-        for (size_t i = 0; i < COUNT_OF(rows); i++)
-                assert_int_equal(siphash(hasher, key, (Text){ message, rows[i].len }), rows[i].hash);
-        (void)siphasher_free(hasher);
+        static const char key[] = "0123456789abcdef", message[] = "the quick brown fox \xff\x80 jumps over the dog";
+        unsigned size = 8, compression_rounds = 1, final_rounds = 3;
+        const OSSL_PARAM parameters[] = { OSSL_PARAM_uint(OSSL_MAC_PARAM_SIZE, &size),
+                                          OSSL_PARAM_uint(OSSL_MAC_PARAM_C_ROUNDS, &compression_rounds),
+                                          OSSL_PARAM_uint(OSSL_MAC_PARAM_D_ROUNDS, &final_rounds), OSSL_PARAM_END };
+        const SipKey own = { { UINT64_C(0x3736353433323130), UINT64_C(0x6665646362613938) } };
+        for (size_t len = 0; len < sizeof(message); len++) {
+                uint64_t expected;
+                assert_non_null(EVP_Q_mac(NULL, "SIPHASH", NULL, NULL, parameters, key, 16, (const uint8_t *)message,
+                                          len, (uint8_t *)&expected, sizeof(expected), NULL));
+                assert_int_equal(siphash(own, (Text){ message, len }), le64toh(expected));
+        }
 }
 
 int main(void)
@@ -325,7 +324,7 @@ int main(void)
                 cmocka_unit_test(an_entry_of_an_older_release_still_prevents_a_second_count),
                 cmocka_unit_test(old_entries_are_pruned_and_the_documented_window_survives),
                 cmocka_unit_test(two_databases_store_different_hashes_for_one_id),
-                cmocka_unit_test(siphash_gives_the_stored_values),
+                cmocka_unit_test(siphash_agrees_with_openssl),
         };
         return cmocka_run_group_tests(tests, begin, end);
 }

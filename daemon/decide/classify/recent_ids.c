@@ -20,7 +20,6 @@ typedef struct Generation {
 
 struct RecentIds {
         SipKey key;
-        SipHasher *hasher;
         /* When the current generation is full, the other one is cleared and becomes current. */
         Generation generations[2];
         size_t current;
@@ -36,16 +35,13 @@ RecentIds *recent_ids_new(void)
         RecentIds *ids = calloc(1, sizeof(*ids));
         must(ids != NULL);
         ids->memory = arena_new(4096);
-        ids->hasher = siphasher_new();
         return ids;
 }
 
 RecentIds *recent_ids_free(RecentIds *ids)
 {
-        if (!ids)
-                return NULL;
-        (void)siphasher_free(ids->hasher);
-        (void)arena_free(ids->memory);
+        if (ids)
+                (void)arena_free(ids->memory);
         free(ids);
         return NULL;
 }
@@ -108,7 +104,7 @@ static void entry_set(RecentIds *ids, const RecentEntry *entry)
 uint64_t recent_ids_hash(const RecentIds *ids, uint64_t source_hash, Text id)
 {
         const SipKey key = { { ids->key.words[0] ^ source_hash, ids->key.words[1] } };
-        return siphash(ids->hasher, key, id) & ~(uint64_t)PART_BITS;
+        return siphash(key, id) & ~(uint64_t)PART_BITS;
 }
 
 RecentEntry recent_ids_get(const RecentIds *ids, uint64_t hash, bool *ret_is_known)

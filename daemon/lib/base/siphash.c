@@ -1,36 +1,53 @@
 #include "base/siphash.h"
 
 #include <endian.h>
-#include <openssl/core_names.h>
-#include <openssl/evp.h>
+#include <string.h>
 
-SipHasher *siphasher_new(void)
+static inline uint64_t rotate_left(uint64_t word, int bits)
 {
-        unsigned hash_bytes = sizeof(uint64_t), compression_rounds = 1, final_rounds = 3;
-        const OSSL_PARAM parameters[] = { OSSL_PARAM_uint(OSSL_MAC_PARAM_SIZE, &hash_bytes),
-                                          OSSL_PARAM_uint(OSSL_MAC_PARAM_C_ROUNDS, &compression_rounds),
-                                          OSSL_PARAM_uint(OSSL_MAC_PARAM_D_ROUNDS, &final_rounds), OSSL_PARAM_END };
-        EVP_MAC *algorithm = EVP_MAC_fetch(NULL, "SIPHASH", "-fips");
-        must(algorithm != NULL);
-        EVP_MAC_CTX *context = EVP_MAC_CTX_new(algorithm);
-        EVP_MAC_free(algorithm);
-        must(context != NULL);
-        must(EVP_MAC_CTX_set_params(context, parameters));
-        return context;
+        return word << bits | word >> (64 - bits);
 }
 
-SipHasher *siphasher_free(SipHasher *hasher)
+static inline void sip_round(uint64_t v[static 4])
 {
-        EVP_MAC_CTX_free(hasher);
-        return NULL;
+        v[0] += v[1];
+        v[1] = rotate_left(v[1], 13) ^ v[0];
+        v[0] = rotate_left(v[0], 32);
+        v[2] += v[3];
+        v[3] = rotate_left(v[3], 16) ^ v[2];
+        v[0] += v[3];
+        v[3] = rotate_left(v[3], 21) ^ v[0];
+        v[2] += v[1];
+        v[1] = rotate_left(v[1], 17) ^ v[2];
+        v[2] = rotate_left(v[2], 32);
 }
 
-uint64_t siphash(SipHasher *hasher, SipKey key, Text text)
+static inline void word_absorb(uint64_t v[static 4], uint64_t word)
 {
-        const uint64_t stored_key[] = { htole64(key.words[0]), htole64(key.words[1]) };
-        uint64_t hash = 0;
-        must(EVP_MAC_init(hasher, (const unsigned char *)stored_key, sizeof(stored_key), NULL));
-        must(EVP_MAC_update(hasher, (const unsigned char *)text.data, text.len));
-        must(EVP_MAC_final(hasher, (unsigned char *)&hash, NULL, sizeof(hash)));
-        return le64toh(hash);
+        v[3] ^= word;
+        sip_round(v);
+        v[0] ^= word;
+}
+
+uint64_t siphash(SipKey key, Text text)
+{
+        uint64_t v[4] = { key.words[0] ^ UINT64_C(0x736f6d6570736575), key.words[1] ^ UINT64_C(0x646f72616e646f6d),
+                          key.words[0] ^ UINT64_C(0x6c7967656e657261), key.words[1] ^ UINT64_C(0x7465646279746573) };
+        size_t at = 0;
+        for (; text.len - at >= sizeof(uint64_t); at += sizeof(uint64_t)) {
+                uint64_t word;
+                memcpy(&word, text.data + at, sizeof(word));
+                word_absorb(v, le64toh(word));
+        }
+
+        uint64_t last = (uint64_t)text.len << 56;
+        for (int shift = 0; at < text.len; at++, shift += 8)
+                last |= (uint64_t)(uint8_t)text.data[at] << shift;
+        word_absorb(v, last);
+
+        v[2] ^= 0xff;
+        sip_round(v);
+        sip_round(v);
+        sip_round(v);
+        return v[0] ^ v[1] ^ v[2] ^ v[3];
 }

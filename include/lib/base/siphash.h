@@ -1,5 +1,6 @@
-/* siphash.h - SipHash-1-3, a keyed one-way hash for short texts. Hashes are stored, so the variant must not change.
- * Called:  a hasher is for one thread at a time. Reuse it, because making one costs more than many hashes. */
+/* siphash.h - SipHash-1-3, a keyed one-way hash for short texts.
+ * Source: Aumasson and Bernstein, "SipHash: a fast short-input PRF" (2012).
+ * OpenSSL has it too, but only behind EVP_MAC. That adds 600 instructions to every response, which exceeds the budget. */
 #pragma once
 
 #include "base/text.h"
@@ -8,8 +9,4 @@ typedef struct SipKey {
         uint64_t words[2];
 } SipKey;
 
-typedef struct evp_mac_ctx_st SipHasher;
-
-SipHasher *siphasher_new(void);
-SipHasher *siphasher_free(SipHasher *hasher);
-uint64_t siphash(SipHasher *hasher, SipKey key, Text text);
+uint64_t siphash(SipKey key, Text text);
