@@ -234,6 +234,7 @@ typedef struct SheetPass {
         FILE *csv;       /* If NULL, the pass writes nothing and only measures the first rows. */
         bool is_preview; /* only the first rows are written */
         int64_t row, filled_rows, bytes, uncalculated;
+        bool has_dates;
         int64_t column, written_columns; /* Columns are counted from 1. */
         char type;                       /* The cell's type: n(umber), s(hared), b(oolean), e(rror) or t(ext). */
         NumberFormat format;
@@ -243,7 +244,7 @@ typedef struct SheetPass {
 
 /* Formats a numeric cell as a number, date or time. A number with three decimals gets a fourth, so that 1.234 cannot
  * be read as 1234. */
-static Text number_text(const SheetPass *p, Text written, char buffer[static 64])
+static Text number_text(SheetPass *p, Text written, char buffer[static 64])
 {
         enum {
                 DAYS_1900 = 25569, /* Days from the workbook's epoch to 1970. */
@@ -259,6 +260,7 @@ static Text number_text(const SheetPass *p, Text written, char buffer[static 64]
                 return (Text){ buffer,
                                (size_t)len + (len > 4 && buffer[len - 4] == '.' && !memchr(buffer, 'e', (size_t)len)) };
         }
+        p->has_dates = true;
         const double days = number - (p->w->counts_from_1904 ? DAYS_1904 : DAYS_1900);
         const Civil c = civil_from_us(llround(days * 86400) * SPAN_SECOND.us);
         (void)snprintf(buffer, 64, "%04d-%02d-%02d %02d:%02d:%02d", (int)c.year, c.month, c.day, c.hour, c.minute,
@@ -488,5 +490,8 @@ const char *workbook_convert(int fd, SheetWanted sheet, FILE *csv, Arena *arena,
                                     "formulas without a saved result are treated as empty (%lld found); open the "
                                     "workbook in a spreadsheet program, recalculate it and save it",
                                     (long long)pass.uncalculated);
+        if (pass.w->counts_from_1904 && !pass.has_dates)
+                result->dates = TEXT("the workbook counts days from 1904, so a date that is shown as a plain number is "
+                                     "read four years early; format such a column as dates");
         return NULL;
 }

@@ -78,6 +78,7 @@ static bool file_convert_if_workbook(Request *q, Text path, SheetWanted sheet, R
         f->sheet = result.sheet;
         response_file_warn(f, result.other_sheets);
         response_file_warn(f, result.formulas);
+        response_file_warn(f, result.dates);
         return true;
 }
 

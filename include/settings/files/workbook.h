@@ -15,6 +15,7 @@ typedef struct WorkbookResult {
         Text sheet;
         Text other_sheets;   /* a warning, if the sheet was chosen among several */
         Text formulas;       /* a warning, if some formulas have no saved result */
+        Text dates;          /* a warning, if dates without a format would be misread */
         bool needs_sheet;    /* the error is about the choice of the sheet */
 } WorkbookResult;
 

@@ -164,6 +164,14 @@ def test_a_currency_sign_does_not_change_an_amount_with_three_decimals(env: Env)
     assert ctl("assess", env.folder / "signs.csv")["revenue_at_risk"] == sum(float(r["Revenue"]) for r in RECORDS if r["nps"] <= 6)
 
 
+def test_unformatted_dates_from_1904_get_a_warning(env: Env) -> None:
+    with zipfile.ZipFile(WORKBOOKS / "openpyxl.xlsx") as file:
+        parts = {name: file.read(name) for name in file.namelist()}
+    assert b'date1904="1"' in parts["xl/workbook.xml"] and "1904" not in str(ctl("assess", WORKBOOKS / "openpyxl.xlsx")["warnings"])
+    (env.folder / "plain.xlsx").write_bytes(archive(parts | {SHEET: re.sub(rb' s="\d+"', b"", parts[SHEET])}))
+    assert "four years early" in str(ctl("assess", env.folder / "plain.xlsx")["warnings"])
+
+
 def test_workbooks_have_the_values_of_the_csv_file(env: Env) -> None:
     def read(path: Path) -> tuple:
         records, figures = ctl("map", "test", "-c", BASE, "s", path), ctl("assess", path)
