@@ -249,12 +249,10 @@ static bool footer_starts(const CsvReader *c, unsigned *data_until)
 static bool is_decoration(const CsvReader *c)
 {
         const CsvScanner *s = &c->scan;
-        bool is_header = s->used == c->width, is_rule = true;
-        for (size_t i = 0; i < s->used; i++) {
+        bool is_header = s->used == c->width;
+        for (size_t i = 0; i < s->used; i++)
                 is_header = is_header && text_equal(s->cells[i], c->headings[i]);
-                is_rule = is_rule && text_starts(s->cells[i], TEXT("--")) && text_ends(s->cells[i], TEXT("--"));
-        }
-        return is_header || is_rule || (s->used == 1 && text_starts(s->cells[0], TEXT("# ")));
+        return is_header || !csv_row_has_content(s) || (s->used == 1 && text_starts(s->cells[0], TEXT("# ")));
 }
 
 /* ---- Data ---- */

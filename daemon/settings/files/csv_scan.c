@@ -192,6 +192,15 @@ bool csv_heading_equal(Text a, Text b)
         return ((x.data[0] | y.data[0]) & 0x80) && names_match(a, b);
 }
 
+bool csv_row_has_content(const CsvScanner *s)
+{
+        for (size_t i = 0; i < s->used; i++)
+                for (const char *at = s->cells[i].data; at < s->cells[i].data + s->cells[i].len; at++)
+                        if (char_is_letter(*at) || char_is_digit(*at) || *at == '*' || (uint8_t)*at >= 0x80)
+                                return true;
+        return false;
+}
+
 bool csv_row_is_total(const CsvScanner *s)
 {
         Number n;

@@ -34,6 +34,9 @@ typedef bool CsvIsHeading(const void *userdata, Text cell);
 CsvScanner csv_scan_begin(Arena *arena, Text content, CsvIsHeading *is_heading, const void *userdata);
 /* Reads the next row into s->cells. Returns false at the end of the text, or with s->fault set. */
 bool csv_scan_row(CsvScanner *s);
+/* Returns false for a row of ASCII symbols: a ruler, a row of units or the end of a code block. "*" is content, because it
+ * names a territory. */
+bool csv_row_has_content(const CsvScanner *s);
 /* Returns whether the row has a word like "Total" in its first filled cell, and then only numbers. */
 bool csv_row_is_total(const CsvScanner *s);
 

@@ -141,6 +141,13 @@ def test_files_saved_in_random_other_forms_give_the_same_result(env: Env) -> Non
         assert not ignored and rehearsed(env, files) == expected, f"SEED={seed}: {ignored}"
 
 
+def test_the_end_of_a_code_block_is_no_person(env: Env) -> None:
+    pasted = f"```csv\n{(BASE / 'people.csv').read_text()}```\n"
+    people = configured(env, {"people.csv": pasted}) / "people.csv"
+    done = run(CTL, "init", env.folder / "new", "--preset", "typeform", "--people", people, "--rep", "ana", "--manager", "joe", stdin=subprocess.DEVNULL)
+    assert done.returncode == 0 and "`" not in (env.folder / "new/people.csv").read_text(), done
+
+
 def test_an_unedited_hr_export_works_with_a_column_mapping(env: Env) -> None:
     export = "Login;Vorname;Nachname;Work Email;Zeitzone;Arbeitszeit;Führungskraft;Unit;Country\n" + "".join(
         f"{p['id']};{p['name'].replace(' ', ';')};{p['email']};{p['time_zone']};{p['hours']};{p['manager']};{p['unit']};Germany\n"

@@ -591,16 +591,6 @@ static void row_write(SurveyReader *r, Buffer *b)
         r->row_count++;
 }
 
-/* A row of ASCII symbols is a ruler, a row of units or the end of a code block. */
-static bool row_has_content(const CsvScanner *s)
-{
-        for (size_t i = 0; i < s->used; i++)
-                for (const char *at = s->cells[i].data; at < s->cells[i].data + s->cells[i].len; at++)
-                        if (char_is_letter(*at) || char_is_digit(*at) || (uint8_t)*at >= 0x80)
-                                return true;
-        return false;
-}
-
 /* Empty rows are written only when a response follows. In a single column, a blank line is an empty comment. */
 static void row_write_or_skip(SurveyReader *r, Buffer *b)
 {
@@ -611,7 +601,7 @@ static void row_write_or_skip(SurveyReader *r, Buffer *b)
         if (s->used > 0)
                 r->is_footer = s->used == 1 && r->width > 1 && is_detached;
         r->follows_gap = s->used == 0;
-        if (is_comment || (row_has_content(s) && !r->is_footer && !csv_row_is_total(s)))
+        if (is_comment || (csv_row_has_content(s) && !r->is_footer && !csv_row_is_total(s)))
                 row_write(r, b);
         else if (r->wanted)
                 r->empty_rows += s->used > 0 || s->count > 1;
