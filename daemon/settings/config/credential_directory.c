@@ -28,7 +28,7 @@ const char *credential_name_fault(Text name)
                 if (c < ' ' || c > '~')
                         return "systemd refuses non-ASCII and control characters in a credential's name";
         }
-        static_assert(NAME_BYTES_MAX == 244);
+        _Static_assert(NAME_BYTES_MAX == 244);
         return name.len > NAME_BYTES_MAX ? "systemd refuses a credential's name of more than 244 characters" : NULL;
 }
 
