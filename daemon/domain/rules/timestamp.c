@@ -225,8 +225,11 @@ static bool source_epoch_read(const Source *source, const Zone *zone, const Json
         WallTime t;
         if (!epoch_read(value, text, &t))
                 return false;
-        const Civil wall_clock = civil_from_us(t.us);
-        *ret = source->counts_local_time ? zone_instant(zone, &wall_clock) : t;
+        if (source->counts_local_time) {
+                const Civil wall_clock = civil_from_us(t.us);
+                t = zone_instant(zone, &wall_clock);
+        }
+        *ret = t;
         return true;
 }
 
