@@ -65,7 +65,7 @@ def start_on_stalled_disk(env: Env, suffix: str, environment: dict[str, str]) ->
     # A booted test's folder is in /run, which may be mounted noexec.
     is_booted = isinstance(daemon, inside.UnitDaemon)
     library = "/usr/lib/stall_disk.so" if is_booted else str(env.folder / "stall_disk.so")
-    checked(["gcc", "-shared", "-fPIC", "-O1", "-o", inside.machine().file(library) if is_booted else library,
+    checked(["gcc", "-shared", "-fPIC", "-O1", "-D_GNU_SOURCE", "-o", inside.machine().file(library) if is_booted else library,
              Path(__file__).parents[1] / "mocks/stall_disk.c"])
     flag, pending = env.folder / "stalled", env.folder / "pending"
     flag.touch()

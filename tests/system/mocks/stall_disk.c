@@ -1,7 +1,6 @@
 /* stall_disk.c - LD_PRELOAD for a test: makes fsync() and fdatasync() hang, as on a stalled disk. They hang on files
  * whose name ends in $STALL_SUFFIX, for as long as the file $STALL_FLAG exists. A hanging call removes the file
  * $STALL_PENDING, so that the test knows of it. */
-#define _GNU_SOURCE
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
