@@ -16,7 +16,7 @@ static const Path *path_of(const char *text, Arena *arena)
 static void page_check(const SourcePoll *poll, Text body, Text link, Arena *arena)
 {
         const PollPage page =
-                poll_page_read(&(PollRequest){ poll, TEXT(FIRST), TEXT(FIRST), SIZE_MAX }, body, link, arena);
+                poll_page_read(&(PollRequest){ poll, TEXT(FIRST), TEXT(FIRST), SIZE_MAX }, body, NULL, link, arena);
         must(!page.error.data || (!page.items && !page.next_url.data && !strstr(page.error.data, TOKEN)));
         must(text_is_utf8(page.error) && text_is_utf8(page.paging_error));
         must(!page.next_url.data || url_resolve_same_origin(TEXT(FIRST), page.next_url, arena).data);

@@ -34,7 +34,7 @@ static void rows_check(const Row *rows, size_t count)
                         .next_parameter = text_from(row->parameter),
                 };
                 const PollRequest request = { &poll, TEXT(FIRST), TEXT(FIRST), SIZE_MAX };
-                const PollPage page = poll_page_read(&request, text_from(row->body), TEXT_NONE, arena);
+                const PollPage page = poll_page_read(&request, text_from(row->body), NULL, TEXT_NONE, arena);
                 const char *error = page.error.data ? page.error.data : page.paging_error.data;
                 if (json_count(page.items) != row->count || !page.next_url.data != !row->next_url ||
                     (row->next_url && !text_is(page.next_url, row->next_url)) || !error != !row->error ||

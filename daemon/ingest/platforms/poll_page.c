@@ -212,10 +212,11 @@ static PollPage page_with_memory_error(void)
                                          "poll.url, or raise the limit") };
 }
 
-PollPage poll_page_read(const PollRequest *request, Text json, Text link, Arena *arena)
+PollPage poll_page_read(const PollRequest *request, Text body, const char *encoding, Text link, Arena *arena)
 {
         const SourcePoll *poll = request->poll;
         const JsonValue *root;
+        const Text json = text_decode(arena, body, encoding).text;
         const size_t reserved = MIN_OF(arena_bytes(arena) + json.len * COPY_MEMORY_PER_BYTE, request->memory_bytes);
         const JsonFault fault = json_read_bounded(arena, json, request->memory_bytes - reserved, &root);
         if (fault == JSON_FAULT_TOO_LONG)
@@ -291,8 +292,7 @@ PollPage poll_page_fetch(const PollRequest *request, Arena *arena)
                                    .retry_after = response.retry_after };
         PollPage page = response.status == 204
                                 ? (PollPage){ 0 }
-                                : poll_page_read(request, text_decode(arena, response.body, response.encoding).text,
-                                                 response.next_link, arena);
+                                : poll_page_read(request, response.body, response.encoding, response.next_link, arena);
         page.date = response.date;
         return page;
 }

@@ -32,5 +32,6 @@ typedef struct PollPage {
 } PollPage;
 
 PollPage poll_page_fetch(const PollRequest *request, Arena *arena);
-/* Parses the body of a successful response. `link` is the next link from its Link header, or absent. Does no I/O. */
-PollPage poll_page_read(const PollRequest *request, Text body, Text link, Arena *arena);
+/* Parses the body of a successful response. `encoding` is the declared one, or NULL. `link` is the next link from its Link
+ * header, or absent. Does no I/O. */
+PollPage poll_page_read(const PollRequest *request, Text body, const char *encoding, Text link, Arena *arena);
