@@ -61,7 +61,6 @@ READABLE = {
     "tabs": table("\t").encode(),
     "title, total and footer": f"Survey export\n\n{CSV},,,,,\nTotal,,,435,,\n\nExported by Ana\n".encode(),
     "Qualtrics' header rows": f'{HEADER}\nResponse ID,Recorded Date,Who,Score,Why,Sum\n"{{""ImportId"":""_recordId""}}",,,,,\n{BODY}'.encode(),
-    "a row of units, in a code block": f"```csv\n{HEADER}\n,,,-,,$\n{BODY}```\n".encode(),
     "JSON lines": b"\n".join(LINES),
     "JSON lines in UTF-16": b"\r\n".join(LINES).decode().encode("utf-16"),
     "an array": documents(RECORDS, indent=1),
@@ -157,6 +156,12 @@ def test_every_command_takes_an_encoding(env: Env) -> None:
     assert set(commands.read(CSV.encode("utf-32"), is_piped=True).values()) == {60}
     assert all(code == 64 and "unknown encoding" in message for code, message in commands.read(LEGACY, "--encoding", "ansi").values())
     assert all("line 77: the text is not valid euc-jp" in message for _, message in commands.read(LEGACY, "--encoding", "euc-jp").values())
+
+
+def test_a_row_of_symbols_is_no_response(env: Env) -> None:
+    results = Commands(env).read(f"```csv\n{HEADER}\n,,,-,,$\n{BODY}```\n".encode())
+    assert results.pop("predict") == 61, "its lines match the file's rows, so the row of units has one"
+    assert set(results.values()) == {60} and ctl("assess", env.folder / "export")["responses"] == 60
 
 
 def test_a_currency_sign_does_not_change_an_amount_with_three_decimals(env: Env) -> None:
