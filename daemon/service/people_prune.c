@@ -3,13 +3,13 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "config/known_people.h"
 #include "config/loader.h"
 #include "engine/in_force.h"
 #include "engine/renumbering.h"
+#include "service/recovery.h"
 #include "store/file.h"
 #include "store/instances.h"
 #include "store/renaming.h"
@@ -17,21 +17,6 @@
 #define UNCHANGED ". Nothing was changed"
 
 /* ---- the database ------------------------------------------------------------------------------------------------ */
-
-/* Root acts as the owner of the state directory, so that the daemon can replace the files that are written. */
-static int state_owner_become(const Config *config, Arena *arena, Text *reterr_message)
-{
-        const char *directory = folder_of(config->sqlite_path.data, arena);
-        struct stat info;
-        const bool has_failed = stat(directory, &info) < 0 ||
-                                (geteuid() == 0 && (setegid(info.st_gid) < 0 || seteuid(info.st_uid) < 0));
-        if (!has_failed)
-                return 0;
-        const int error = errno;
-        *reterr_message =
-                arena_textf(arena, "could not switch to the owner of \"%s\": %s" UNCHANGED, directory, strerror(error));
-        return -error;
-}
 
 static int database_open(const Config *config, Arena *arena, Store **ret, Text *reterr_message)
 {
@@ -225,7 +210,7 @@ static int stored_record_prune(Store *store, const Config *config, Arena *arena,
 int people_prune(const Config *config, Arena *arena, Text *ret_message)
 {
         CLEANUP(store_freep) Store *store = NULL;
-        int r = state_owner_become(config, arena, ret_message);
+        int r = recovery_become_owner(folder_of(config->sqlite_path.data, arena), arena, ret_message);
         if (r < 0)
                 return r;
         r = database_open(config, arena, &store, ret_message);

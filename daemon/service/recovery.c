@@ -58,6 +58,14 @@ int recovery_restore(const Config *config, const char *backup, Arena *arena, Tex
         return r;
 }
 
+int recovery_become_owner(const char *directory, Arena *arena, Text *reterr_message)
+{
+        struct stat info;
+        if (stat(directory, &info) < 0 || (geteuid() == 0 && (setegid(info.st_gid) < 0 || seteuid(info.st_uid) < 0)))
+                return failure_describe(-errno, "switch to the owner of", directory, arena, reterr_message);
+        return 0;
+}
+
 int recovery_add_to_erasure_journal(const Config *config, const char *file, Arena *arena, Text *ret_message)
 {
         const char *directory = folder_of(config->sqlite_path.data, arena);
@@ -80,9 +88,9 @@ int recovery_add_to_erasure_journal(const Config *config, const char *file, Aren
         r = directory_make(directory, arena, ret_message);
         if (r < 0)
                 return r;
-        struct stat info; /* Act as the directory's owner, so that the daemon can read and replace the journal. */
-        if (stat(directory, &info) < 0 || (geteuid() == 0 && (setegid(info.st_gid) < 0 || seteuid(info.st_uid) < 0)))
-                return failure_describe(-errno, "switch to the owner of", directory, arena, ret_message);
+        r = recovery_become_owner(directory, arena, ret_message);
+        if (r < 0)
+                return r;
         unsigned line = 0;
         r = erasure_journal_add(config->sqlite_path, decoded.text, clock_wall(), &line);
         if (line > 0) {
