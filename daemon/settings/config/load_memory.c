@@ -138,9 +138,7 @@ static bool former_people_are_the_cause(const Loader *l, Text file)
         if (l->former_people_count < FORMER_PEOPLE_NOTABLE || !text_equal(file, setting_text(l->tree->main, "people")))
                 return false;
         const Text table = l->config->lists[LIST_PEOPLE];
-        size_t line_count = 0;
-        for (size_t i = 0; i < table.len; i++)
-                line_count += table.data[i] == '\n';
+        const size_t line_count = report_line(table, table.len) - 1;
         return l->former_people_count > MAX_OF(line_count, l->present_people_count);
 }
 

@@ -9,7 +9,6 @@
 
 #include "base/encoding.h"
 
-
 static int descriptor_read(int fd, Arena *arena, size_t bytes_max, Text *ret)
 {
         struct stat status;

@@ -305,8 +305,7 @@ static const char *encoded_records_take(Pass *p, Text bytes)
         RecordFile records = record_file_open(p->source, bytes);
         if (records.layout == RECORD_FILE_SINGLE && !p->source->format && !text_starts(bytes, TEXT("\0\0")))
                 return "it is neither CSV nor JSON in UTF-8. For UTF-16 text, save the file as UTF-8, or add "
-                       "--encoding "
-                       "UTF-16LE. For Avro or Protobuf, the source needs a schema registry or a schema_file";
+                       "--encoding UTF-16LE. For Avro or Protobuf, the source needs a schema registry or a schema_file";
         for (Text record; record_file_next(&records, &record);)
                 record_visit(p, record);
         return NULL;
@@ -372,8 +371,7 @@ static const char *piece_check_utf8(Pass *p, Text piece)
                 const unsigned line = p->lines + text_convert(p->arena, piece, "UTF-8").invalid_line;
                 return response_file_encoding_fault(p->f, line, p->is_marked ? TEXT("\ufeff") : TEXT(""), NULL);
         }
-        for (const char *at = piece.data; (at = memchr(at, '\n', (size_t)(piece.data + piece.len - at))); at++)
-                p->lines++;
+        p->lines += report_line(piece, piece.len) - 1;
         return NULL;
 }
 

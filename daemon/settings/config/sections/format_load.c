@@ -133,7 +133,8 @@ void load_source_format(Loader *l, const Setting *group, Source *source)
                 unsplit_array_check(l, group, source);
         /* An erasure searches the keys of dead letters by their type, even if no field is mapped to the key. */
         const bool reads_key = format->uses_key || format->key_type != KEY_TYPE_DETECTED;
-        if (registry || format->schema || split || reads_key || format->header_count > 0)
+        const bool decodes_value = registry || format->schema || split;
+        if (decodes_value || reads_key || format->header_count > 0)
                 source->format = format;
 }
 
