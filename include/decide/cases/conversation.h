@@ -16,9 +16,6 @@ int resolve_customer(Txn *tx, Subject *s, Act *act, CaseEvent *event);
 int not_resolved_event_prepare(Txn *tx, Subject *s, Text words, CaseEvent *event) MUST_CHECK;
 
 /* conversation.c */
-/* Returns how many of the customer's messages await a reply, and points *ret_first at the oldest. The reply with the
- * sequence `undelivered` is ignored; pass 0 to ignore none. */
-int unanswered_messages_count(const EventRow *newest, int count, int32_t undelivered, const EventRow **ret_first);
 /* Returns a threat to leave from the customer's unanswered messages; absent if there is none. */
 Text unanswered_threat(const EventRow *newest, int count, Arena *arena);
 /* If the owner has left, addresses the subject's notifications to their successor. The case's owner is not changed. */

@@ -10,6 +10,7 @@
 #include "cases/owners.h"
 #include "deliver/link.h"
 #include "outbox/customer.h"
+#include "outbox/unanswered.h"
 #include "rules/threat.h"
 #include "store/outbox.h"
 #include "text/grapheme.h"
@@ -23,45 +24,6 @@ enum {
 };
 
 /* ---- messages that await a reply ---------------------------------------------------------------------------- */
-
-static bool is_reported_undelivered(const EventRow *newest, int index)
-{
-        for (int i = 0; i < index; i++)
-                if (newest[i].event.kind == EVENT_UNDELIVERED && newest[i].event.keeps == newest[index].sequence)
-                        return true;
-        return false;
-}
-
-static bool cancels_appointments(const CaseEvent *event)
-{
-        return event->kind == EVENT_CANCEL || (event->kind == EVENT_CLOSE && !case_event_is_nobodys(event));
-}
-
-/* Returns whether the event still counts as a reply by staff. It does not if it was undone or not delivered, or if
- * it is an appointment that was cancelled or replaced. */
-static bool event_counts_as_reply(const EventRow *newest, int index)
-{
-        const CaseEvent *answer = &newest[index].event;
-        for (int i = 0; i < index && answer->kind == EVENT_APPOINTMENT; i++)
-                if ((cancels_appointments(&newest[i].event) || newest[i].event.kind == EVENT_APPOINTMENT) &&
-                    wall_before(newest[i].event.at, answer->due_at) && !events_is_undone(newest, i))
-                        return false;
-        return answer->answers && !events_is_undone(newest, index) && !is_reported_undelivered(newest, index);
-}
-
-int unanswered_messages_count(const EventRow *newest, int count, int32_t undelivered, const EventRow **ret_first)
-{
-        int found = 0;
-        for (int i = 0; i < count; i++) {
-                if (newest[i].sequence != undelivered && event_counts_as_reply(newest, i))
-                        break;
-                if (newest[i].event.wants_answer) {
-                        *ret_first = &newest[i];
-                        found++;
-                }
-        }
-        return found;
-}
 
 Text unanswered_threat(const EventRow *newest, int count, Arena *arena)
 {
@@ -116,20 +78,6 @@ static int appointment_cancel_restart_reply_due(Txn *tx, Subject *s, CaseEvent *
         return 0;
 }
 
-/* Returns whether the customer has confirmed the resolution with a comment or after a message, and staff have not
- * replied since. No reply is due then, but staff may still send one or dismiss it. */
-static bool confirmation_comment_lacks_staff_reply(const EventRow *newest, int count)
-{
-        for (int i = 0; i < count; i++) {
-                const CaseEvent *e = &newest[i].event;
-                if (e->kind == EVENT_CONFIRM && !e->is_mark && (e->note.len > 0 || e->answers))
-                        return true;
-                if (e->kind != EVENT_ATTEMPT && event_counts_as_reply(newest, i))
-                        break;
-        }
-        return false;
-}
-
 /* Returns whether the customer wrote the message after the call took place, but before it was recorded. It allows a
  * minute, because people give the time of a call to the minute. */
 static bool is_written_between_call_and_logging(const CaseEvent *message, const CaseEvent *call)
@@ -164,7 +112,7 @@ int unread_check(Txn *tx, const Subject *s, Act *act)
 int unanswered_settle(Txn *tx, Subject *s, const Act *act, CaseEvent *event)
 {
         EventRow *newest = NULL;
-        if (cancels_appointments(event) && follow_up_appointment(s->c.follow_ups, tx->now) &&
+        if (event_cancels_appointments(event) && follow_up_appointment(s->c.follow_ups, tx->now) &&
             !follow_up_last(s->c.follow_ups, FOLLOW_UP_REPLY))
                 return appointment_cancel_restart_reply_due(tx, s, event);
         if ((event->kind == EVENT_CONTACT || event->kind == EVENT_ATTEMPT) && s->c.state == CASE_CLOSED &&
@@ -257,7 +205,7 @@ int replied_message_find(Txn *tx, const Subject *s, const Act *act, const CaseEv
                 /* Mail servers give whole seconds. */
                 const bool is_later =
                         wall_is_set(act->told_at) && wall_before(wall_add(act->told_at, SPAN_SECOND), e->at);
-                if (e->kind != EVENT_MESSAGE || is_later || is_reported_undelivered(newest, i))
+                if (e->kind != EVENT_MESSAGE || is_later || event_is_reported_undelivered(newest, i))
                         continue;
                 const int r = message_could_be_read(tx, &s->c, act, &newest[i]);
                 if (r > 0)
@@ -309,7 +257,7 @@ static const Delivery *unrecorded_undelivered_message_find(const CustomerHistory
         for (int i = h->row_count - 1; i >= 0; i--) {
                 const Delivery *row = &h->rows[i];
                 if (row->message == MESSAGE_CUSTOMER_MESSAGE && delivery_has_ended_unsent(row) &&
-                    !is_reported_undelivered(h->events, h->event_count - delivery_staff_message_event(row)))
+                    !event_is_reported_undelivered(h->events, h->event_count - delivery_staff_message_event(row)))
                         return row;
         }
         return NULL;

@@ -8,6 +8,7 @@
 #include "cases/events.h"
 #include "note_hold.h"
 #include "outbox/outbox.h"
+#include "outbox/unanswered.h"
 #include "rules/threat.h"
 #include "store/cases.h"
 #include "store/events.h"
