@@ -1,5 +1,5 @@
-/* page_choices.c - selects the few actions that the case page shows first, and the times that "I'll call later"
- * suggests. Whether the user may use a form at all is decided in part-choice.html. */
+/* page_choices.c - lists the case page's forms, and selects the few that it shows first and the times that "I'll call
+ * later" suggests. Whether the user may use a form at all is decided in part-choice.html. */
 #include "visit.h"
 
 enum {
@@ -7,9 +7,18 @@ enum {
         MORNING_HOUR = 9
 };
 
-/* The forms of part-choice.html, in the order in which they are listed under "More". */
-static const char *const FORMS[] = { "call-time", "claim", "reached", "tried", "later", "write", "move",  "amend",
-                                     "plan",      "help",  "assign",  "note",  "mark",  "close", "reopen" };
+typedef struct CaseForm {
+        const char *name;
+        bool is_choice; /* It is in part-choice.html. The other forms have a fixed place on the page. */
+} CaseForm;
+
+/* All forms of the case page. The choices are in the order in which they are listed under "More". */
+static const CaseForm FORMS[] = {
+        { "call-time", true }, { "claim", true },    { "reached", true },  { "tried", true }, { "later", true },
+        { "write", true },     { "move", true },     { "amend", true },    { "plan", true },  { "help", true },
+        { "assign", true },    { "note", true },     { "mark", true },     { "close", true }, { "reopen", true },
+        { "answer", false },   { "address", false }, { "consent", false },
+};
 
 typedef struct Choices {
         const char *forms[COUNT_OF(FORMS)];
@@ -28,6 +37,16 @@ static void choice_add(Choices *choices, const char *form)
 {
         if (!choices_contain(choices, text_from(form)))
                 choices->forms[choices->count++] = form;
+}
+
+/* Returns the choices that are not among `others`, in the table's order. */
+static Choices choices_except(const Choices *others)
+{
+        Choices rest = { 0 };
+        for (const CaseForm *form = FORMS; form < FORMS + COUNT_OF(FORMS); form++)
+                if (form->is_choice && !choices_contain(others, text_from(form->name)))
+                        choice_add(&rest, form->name);
+        return rest;
 }
 
 static bool customer_awaits_reply(const CasePage *page)
@@ -95,13 +114,14 @@ static bool has_few_forms(const CasePage *page)
 static Choices main_choices_select(const CasePage *page)
 {
         Choices choices = { 0 };
-        for (size_t i = 0; i < COUNT_OF(FORMS); i++)
-                if (text_is(page->focus, FORMS[i]))
-                        choice_add(&choices, FORMS[i]);
+        for (const CaseForm *form = FORMS; form < FORMS + COUNT_OF(FORMS); form++)
+                if (form->is_choice && text_is(page->focus, form->name))
+                        choice_add(&choices, form->name);
 
         if (has_few_forms(page)) {
-                for (size_t i = 0; i < COUNT_OF(FORMS); i++)
-                        choice_add(&choices, FORMS[i]);
+                const Choices rest = choices_except(&choices);
+                for (size_t i = 0; i < rest.count; i++)
+                        choice_add(&choices, rest.forms[i]);
                 return choices;
         }
 
@@ -139,16 +159,25 @@ static WallTime next_working_day_start(const PageView *p)
         return hours_next_open(&user->hours, user->zone, zone_instant(user->zone, &local));
 }
 
+void page_form_states_write(const CasePage *page)
+{
+        JsonWriter *w = &page->p->q->json;
+        json_field_open(w, "forms", '{');
+        for (const CaseForm *form = FORMS; form < FORMS + COUNT_OF(FORMS); form++) {
+                json_field_open(w, form->name, '{');
+                page_form_state_write(page, text_from(form->name));
+                json_close(w, '}');
+        }
+        json_close(w, '}');
+}
+
 void page_choices_write(const CasePage *page)
 {
         const PageView *p = page->p;
         const Visit *v = p->q->userdata;
         JsonWriter *w = &p->q->json;
         const Choices first = main_choices_select(page);
-        Choices more = { 0 };
-        for (size_t i = 0; i < COUNT_OF(FORMS); i++)
-                if (!choices_contain(&first, text_from(FORMS[i])))
-                        choice_add(&more, FORMS[i]);
+        const Choices more = choices_except(&first);
 
         json_field_open(w, "choices", '{');
         choices_write(w, "main", &first);

@@ -1,4 +1,4 @@
-/* page_fields.c - defines the case page's forms and input fields. part-field.html renders the fields, and error
+/* page_fields.c - defines the case page's input fields. part-field.html renders the fields, and error
  * messages refer to them by label. */
 #include "visit.h"
 
@@ -133,18 +133,8 @@ static void amount_label_data_write(const CasePage *page)
 
 void page_forms_write(const CasePage *page)
 {
-        static const char *const FORMS[] = { "answer", "claim", "reached", "call-time", "tried",  "later",
-                                             "plan",   "help",  "note",    "close",     "reopen", "amend",
-                                             "move",   "write", "address", "consent",   "assign", "mark" };
-        JsonWriter *w = &page->p->q->json;
         page_input_fields_write(page->p, 0);
         amount_label_data_write(page);
-        json_field_open(w, "forms", '{');
-        for (size_t i = 0; i < COUNT_OF(FORMS); i++) {
-                json_field_open(w, FORMS[i], '{');
-                page_form_state_write(page, text_from(FORMS[i]));
-                json_close(w, '}');
-        }
-        json_close(w, '}');
+        page_form_states_write(page);
         page_choices_write(page);
 }

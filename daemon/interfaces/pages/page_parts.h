@@ -144,6 +144,7 @@ int page_colleagues_write_and_count_present(const PageView *p, Text except, bool
 
 /* Defined in page_choices.c: */
 bool page_takes_calls(const CasePage *page); /* Returns whether the user can record a call to the customer. */
+void page_form_states_write(const CasePage *page); /* Adds the state of every form. */
 /* Adds the order of the forms, for part-choices.html. Call page_status_write() first. */
 void page_choices_write(const CasePage *page);
 
