@@ -195,21 +195,21 @@ static void an_error_says_where_and_what(void **state)
                 assert_refused(refusals[i]);
 }
 
-static void sections_nest_sixteen_deep_and_not_deeper(void **state)
+static void sections_nest_32_deep_and_not_deeper(void **state)
 {
         (void)state;
         char source[1024] = "";
-        for (int i = 0; i < 16; i++)
+        for (int i = 0; i < 32; i++)
                 strcat(source, "{{#yes}}");
         size_t open = strlen(source);
         char deeper[1024];
         strcpy(deeper, source);
         strcat(deeper, "{{#yes}}");
         strcat(source, "x");
-        for (int i = 0; i < 16; i++)
+        for (int i = 0; i < 32; i++)
                 strcat(source, "{{/yes}}");
         assert_renders(source, "x");
-        assert_refused((Refusal){ deeper, open, "16 levels deep" });
+        assert_refused((Refusal){ deeper, open, "32 levels deep" });
 }
 
 static void a_source_may_have_64_kib(void **state)
@@ -281,7 +281,7 @@ int main(void)
                 cmocka_unit_test_setup_teardown(a_tag_alone_on_its_line_takes_the_line_with_it, setup, teardown),
                 cmocka_unit_test_setup_teardown(comments_are_left_out, setup, teardown),
                 cmocka_unit_test_setup_teardown(an_error_says_where_and_what, setup, teardown),
-                cmocka_unit_test_setup_teardown(sections_nest_sixteen_deep_and_not_deeper, setup, teardown),
+                cmocka_unit_test_setup_teardown(sections_nest_32_deep_and_not_deeper, setup, teardown),
                 cmocka_unit_test_setup_teardown(a_source_may_have_64_kib, setup, teardown),
                 cmocka_unit_test_setup_teardown(output_is_cut_at_a_character, setup, teardown),
                 cmocka_unit_test_setup_teardown(nothing_follows_what_was_cut, setup, teardown),

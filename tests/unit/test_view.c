@@ -9,6 +9,9 @@
 #include <stdlib.h>
 
 #include "commands/command.h"
+#include "commands/sheet.h"
+#include "files/file.h"
+#include "render/template.h"
 #include "render/view.h"
 
 static const char DATA[] = "{\"name\":\"ana\",\"none\":null,\"zero\":0,\"list\":[{\"n\":1,\"name\":\"joe\"},{\"n\":2}],"
@@ -70,24 +73,42 @@ static void every_command_has_a_view_whose_sections_end(void **state)
         }
 }
 
-static void every_page_parses_and_its_parts_exist(void **state)
+static const char *source_read(Arena *arena, const char *path)
+{
+        Text source;
+        assert_int_equal(file_read(arena, path, 1 << 17, &source), 0);
+        return arena_text(arena, source).data;
+}
+
+/* A page is parsed together with the navigation and the footer, as it is served. */
+static void every_page_parses_with_eight_levels_to_spare(void **state)
 {
         (void)state;
-        static char source[1 << 17];
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
         glob_t pages;
         assert_int_equal(glob("daemon/interfaces/pages/html/*.html", 0, NULL, &pages), 0);
         assert_int_equal(glob("daemon/interfaces/pages/html/parts/*.html", GLOB_APPEND, NULL, &pages), 0);
         for (size_t i = 0; i < pages.gl_pathc; i++) {
                 Buffer b = buffer_in(arena);
-                FILE *file = fopen(pages.gl_pathv[i], "re");
-                assert_non_null(file);
-                source[fread(source, 1, sizeof(source) - 1, file)] = '\0';
-                assert_true(feof(file));
-                assert_int_equal(fclose(file), 0);
-                view_put_html(&b, source, NULL, NULL);
+                const char *source = source_read(arena, pages.gl_pathv[i]);
+                for (int level = 0; level < 8; level++)
+                        source = arena_textf(arena, "{?a}%s{/}", source).data;
+                if (strstr(source, PAGE_MAIN))
+                        sheet_put_framed(&b, source, NULL, NULL);
+                else
+                        view_put_html(&b, source, NULL, NULL);
         }
         globfree(&pages);
+}
+
+static void sections_over_data_nest_as_deeply_as_any_other(void **state)
+{
+        (void)state;
+        CLEANUP(arena_freep) Arena *arena = arena_new(4096);
+        const char *view = "{name}";
+        for (int level = 1; level < TEMPLATE_DEPTH_MAX; level++)
+                view = arena_textf(arena, "{*.}%s{/}", view).data;
+        assert_view(arena_textf(arena, "{*list}%s{/}", view).data, "joeana");
 }
 
 int main(void)
@@ -98,7 +119,8 @@ int main(void)
                 cmocka_unit_test(a_list_repeats_and_names_are_looked_for_around_it),
                 cmocka_unit_test(long_lines_are_broken_and_short_ones_padded),
                 cmocka_unit_test(every_command_has_a_view_whose_sections_end),
-                cmocka_unit_test(every_page_parses_and_its_parts_exist),
+                cmocka_unit_test(every_page_parses_with_eight_levels_to_spare),
+                cmocka_unit_test(sections_over_data_nest_as_deeply_as_any_other),
         };
         (void)setenv("TZ", "UTC", 1);
         return cmocka_run_group_tests(tests, NULL, NULL);

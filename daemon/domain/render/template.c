@@ -20,7 +20,9 @@ void template_add(TemplateParser *p, TemplateNode node)
                 const size_t section = p->open[--p->depth];
                 p->nodes[section].descendants = p->count - section - 1;
         } else if (is_section && p->depth == TEMPLATE_DEPTH_MAX) {
-                template_fail(p, node.offset, TEXT("sections are nested more than 16 levels deep"));
+                template_fail(
+                        p, node.offset,
+                        arena_textf(p->arena, "sections are nested more than %d levels deep", TEMPLATE_DEPTH_MAX));
         } else {
                 if (is_section)
                         p->open[p->depth++] = p->count;

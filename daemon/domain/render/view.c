@@ -14,7 +14,7 @@
 #include "text/sink.h"
 
 enum {
-        SCOPES_MAX = 8
+        SCOPES_MAX = TEMPLATE_DEPTH_MAX + 1 /* The root, and one for each section, so no data can exceed it. */
 };
 
 /* Where a name is looked for: the innermost first. */
@@ -337,6 +337,9 @@ static void tag_add(TemplateParser *p, TemplateNode tag)
                 template_include(p, text_from(PARTS[part]));
                 return;
         }
+        const char *comparison = tag.sigil == '?' ? memchr(tag.text.data, '>', tag.text.len) : NULL;
+        if (comparison) /* Fail here, where the unit test sees it, and not only for some data. */
+                (void)number_of(text_from_offset(tag.text, (size_t)(comparison - tag.text.data) + 1));
         if (tag.sigil == ';') { /* ends the first branch, and repeats its test for the second */
                 must(p->depth > 0 && p->nodes[p->open[p->depth - 1]].sigil == '?');
                 tag.text = p->nodes[p->open[p->depth - 1]].text;

@@ -4,7 +4,7 @@
 
 #include "base/buffer.h"
 
-#define TEMPLATE_DEPTH_MAX 16
+#define TEMPLATE_DEPTH_MAX 32
 
 /* A template is an array of nodes in source order. The first is the root, and a section precedes its descendants. */
 typedef struct TemplateNode {
