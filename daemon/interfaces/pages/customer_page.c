@@ -8,6 +8,7 @@
 #include "customer_view.h"
 #include "outbox/customer.h"
 #include "outbox/customer_link.h"
+#include "outbox/customer_zone.h"
 #include "query/links.h"
 #include "templates.h"
 #include "visit.h"
@@ -26,10 +27,9 @@ typedef struct CustomerVisit {
         bool is_valid; /* The case exists, and its customer still has the link's address. */
         AddressState address_state;
         Case c;
-        WallTime due;        /* The posted time for the call; unset if it is missing or invalid. */
-        Text view;           /* The output of customer_view_write(). */
-        int32_t follows;     /* The sequence number of the conversation's last event before the posted message. */
-        bool has_other_zone; /* The time zone has changed since the form was shown, as after a hand-over. */
+        WallTime due;    /* The posted time for the call; unset if it is missing or invalid. */
+        Text view;       /* The output of customer_view_write(). */
+        int32_t follows; /* The sequence number of the conversation's last event before the posted message. */
 } CustomerVisit;
 
 static void case_load_start(CustomerVisit *x);
@@ -147,7 +147,7 @@ static void message_form_handle(CustomerVisit *x)
         const EventKind kind = customer_view_accepts_call_time(&x->c, clock_wall()) ? EVENT_PREFER : EVENT_NOTE;
         const Text key = arena_textf(x->v->request->arena, "customer %lld message %d %lld %08x", (long long)x->c.number,
                                      (int)x->follows, (long long)due.us, (uint32_t)text_hash(comment));
-        if (has_time && (kind != EVENT_PREFER || x->has_other_zone))
+        if (has_time && kind != EVENT_PREFER)
                 form_refuse(x, 409, CHANGED);
         else if (has_time && !wall_is_set(due))
                 form_refuse(x, 422, PHRASE("Please choose a time in the next three months."));
@@ -222,11 +222,10 @@ static int view_load(CustomerVisit *x, const Txn *tx, const Subject *s)
         const int r = conversation_load(tx, s, &all);
         if (r < 0)
                 return r;
-        customer_view_write(tx, s, &all, x->v->language, &w);
+        const Reader reader = { customer_zone(tx, s, &all.history, tx->arena), x->v->language };
+        customer_view_write(tx, s, &all, &reader, &w);
         x->view = buffer_text(&b);
-        const TimeContext context = { customer_view_zone(s, tx->config), tx->now };
-        const Text shown_zone = web_field(x->v->request, "zone");
-        x->has_other_zone = shown_zone.len > 0 && !text_equal(shown_zone, context.zone->name);
+        const TimeContext context = { reader.zone, tx->now };
         FutureTime t;
         if (when.len > 0)
                 x->due = future_time_read(when, &context, tx->arena, &t) || t.is_day ? WALL_NONE : t.at;

@@ -13,11 +13,6 @@ typedef struct Writing {
         JsonWriter *w;
 } Writing;
 
-const Zone *customer_view_zone(const Subject *s, const Config *config)
-{
-        return party_is_somebody(s->scene.owner) ? party_zone(s->scene.owner) : config->zone;
-}
-
 bool customer_view_accepts_call_time(const Case *c, WallTime now)
 {
         return c->state == CASE_OPEN && !follow_up_appointment(c->follow_ups, now);
@@ -114,8 +109,7 @@ static WallTime commitment_due_on_later_day(const Writing *x, WallTime after)
 static void dates_write(const Writing *x)
 {
         const FollowUp *appointment = follow_up_appointment(x->s->c.follow_ups, x->tx->now);
-        json_members(x->w, J_TEXT("zone", x->reader.zone->name),
-                     J_TEXT("zone_label", wording_zone(x->tx->arena, x->reader.zone)),
+        json_members(x->w, J_TEXT("zone_label", wording_zone(x->tx->arena, x->reader.zone)),
                      J_TEXT("appointment", time_text(x, appointment ? appointment->due_at : WALL_NONE)));
         json_field_open(x->w, "promised", '[');
         for (WallTime t = commitment_due_on_later_day(x, WALL_NONE); wall_is_set(t);
@@ -161,10 +155,9 @@ static void conversation_write(const Writing *x)
         json_close(x->w, ']');
 }
 
-void customer_view_write(const Txn *tx, const Subject *s, const Conversation *all, const Language *language,
-                         JsonWriter *w)
+void customer_view_write(const Txn *tx, const Subject *s, const Conversation *all, const Reader *reader, JsonWriter *w)
 {
-        const Writing x = { tx, s, all, { customer_view_zone(s, tx->config), language }, w };
+        const Writing x = { tx, s, all, *reader, w };
         json_open(w, '{');
         progress_write(&x);
         dates_write(&x);

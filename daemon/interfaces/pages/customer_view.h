@@ -5,12 +5,10 @@
 #include "message/wording.h"
 #include "query/conversation.h"
 
-/* Returns the time zone in which the page shows times: the owner's, or else the configured default. */
-const Zone *customer_view_zone(const Subject *s, const Config *config);
 /* Returns whether the customer can still request a time for the call. If not, their input is recorded as an ordinary
  * message. */
 bool customer_view_accepts_call_time(const Case *c, WallTime now);
 
 /* Writes the case's progress, dates and conversation as one JSON object. */
-void customer_view_write(const Txn *tx, const Subject *s, const Conversation *all, const Language *language,
+void customer_view_write(const Txn *tx, const Subject *s, const Conversation *all, const Reader *reader,
                          JsonWriter *w);

@@ -2,6 +2,7 @@
  * address, and a draft message. */
 #include "cases/mark.h"
 #include "outbox/customer.h"
+#include "outbox/customer_zone.h"
 #include "page_parts.h"
 #include "text/grapheme.h"
 #include "text/sink.h"
@@ -25,6 +26,8 @@ int page_conversation_load(CasePage *page)
         page->conversation.address = arena_text(tx.arena, page->conversation.address);
         page->customer_language = customer_language(p->config, s.response);
         page->has_messages = p->config->customers.channel && !page->c->is_drill;
+        if (r >= 0 && page->has_messages)
+                page->customer_zone = customer_zone(&tx, &s, &page->conversation.history, tx.arena);
         if (r >= 0)
                 r = appointment_confirmation_is_blocked(&tx, &s, &page->is_appointment_blocked);
         page->confirms_appointment = case_has_announceable_appointment(&tx, &s.c) && !page->is_appointment_blocked;
@@ -250,6 +253,15 @@ Text page_mailto_subject_encoded(const CasePage *page)
         return sink_url(page->p->q->arena, text_from(phrase(page->customer_language, PHRASE("About your feedback"))));
 }
 
+/* Returns the name of the customer's time zone if their clock differs from the user's, and otherwise absent. */
+static Text other_zone_label(const CasePage *page)
+{
+        const PageView *p = page->p;
+        if (zone_offset(page->customer_zone, p->now) == zone_offset(p->reader->zone, p->now))
+                return TEXT_NONE;
+        return wording_zone(p->q->arena, page->customer_zone);
+}
+
 void page_address_and_draft_write(const CasePage *page, Response *response, bool is_reported_dead)
 {
         const PageView *p = page->p;
@@ -264,5 +276,6 @@ void page_address_and_draft_write(const CasePage *page, Response *response, bool
         json_key(w, "messages");
         json_object(w, J_BOOL("by_email", is_email), J_TEXT("address", grapheme_clean(p->q->arena, given, given.len)),
                     J_WORD("address_state", is_dead ? "reported" : address_state_text(all->address_state)),
-                    J_WORD("refusal", refusal), J_WORD("draft_language", language_tag(page->customer_language)));
+                    J_TEXT("other_zone", other_zone_label(page)), J_WORD("refusal", refusal),
+                    J_WORD("draft_language", language_tag(page->customer_language)));
 }

@@ -70,6 +70,7 @@ typedef struct CasePage {
         /* page_conversation_load() sets the remaining members. */
         Conversation conversation;
         const Language *customer_language;
+        const Zone *customer_zone; /* Set only with has_messages. */
         bool has_messages;         /* The option customer_messages applies to the case. */
         bool confirms_appointment; /* The customer is notified if the appointment is moved or cancelled. */
         bool is_appointment_blocked;

@@ -3,7 +3,7 @@
  *          zone is read once a cache.
  * Units:   changes from 1970 to the end of 2069; later times have the offset of then.
  * Errors:  negative errno, see zone_load(); an unknown name is the customary one.
- * Called:  while a configuration is loaded. Reads files; never from inside a turn.
+ * Called:  while a configuration is loaded, and for a customer's zone. Reads files.
  * Source:  TZif files (RFC 8536, versions 1 to 4) below /usr/share/zoneinfo, with the rule of their last line written
  *          out for the years after the last change in the file. Not through libical: version 3.0.16 turns the files
  *          into yearly rules and back, and is wrong in 100 of 599 zones between 1970 and 2045 (Pacific/Easter already

@@ -27,6 +27,8 @@ typedef struct CustomerLogRow {
         int64_t case_number; /* 0: erased */
         int64_t delivery;    /* 0 if the row records no message */
         Text text;           /* The message without its link. It is absent if it was erased, or sent by release 0.4.0. */
+        Text zone;           /* The time zone of the message's times. Releases up to 0.8.0 did not store it. */
+        bool is_reply;       /* The message answers the customer's own, so it does not count towards per_address. */
 } CustomerLogRow;
 
 int store_customer_log_add(Store *store, const CustomerLogRow *row) MUST_CHECK;

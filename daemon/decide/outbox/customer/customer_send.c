@@ -10,6 +10,7 @@
 #include "deliver/about.h"
 #include "outbox/customer.h"
 #include "outbox/customer_health.h"
+#include "outbox/customer_zone.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
 #include "outbox/state.h"
@@ -22,7 +23,7 @@
 enum {
         ACKNOWLEDGEMENTS_A_DAY = 2, /* the limit per address, since anybody who fills in a survey can cause one */
         LINK_DAYS_VALID = 30,
-        DAY_BEGINS = 8, /* A late SMS is sent only between these local hours. */
+        DAY_BEGINS = 8, /* The customer's day, for SMS. */
         DAY_ENDS = 21,
         RESTART_POLL_SECONDS = 10,
 };
@@ -34,6 +35,7 @@ typedef struct Outgoing {
         Delivery *row;
         CustomerHistory history;
         Text address, hash;
+        const Zone *zone;
         AddressState state;
         AppointmentTold told;
         bool is_logged; /* An earlier attempt has already counted towards this address's limits. */
@@ -111,7 +113,7 @@ static const AboutCustomer *about_customer_build(const Outgoing *o)
         AboutCustomer *customer = arena_new_of(s->memory, AboutCustomer);
         *customer = (AboutCustomer){
                 .reader = { .id = TEXT(CUSTOMER_SIGNER),
-                            .zone = party_zone(s->scene.owner),
+                            .zone = o->zone,
                             .language = text_from(language_tag(customer_language(config, s->response))) },
                 .url = url,
                 .unsubscribe_url = arena_join(s->memory, url, TEXT("?unsubscribe")),
@@ -140,6 +142,7 @@ static int customer_log_append(const Outgoing *o)
                 .case_number = o->row->case_number,
                 .delivery = o->row->row,
                 .text = arena_join(tx->arena, wording.title, TEXT("\n"), wording.body),
+                .zone = o->zone->name,
         };
         const int r = store_customer_log_add(tx->store, &entry);
         return r < 0 ? r : retention_track(tx, o->s->c.number, o->s->c.source, tx->now);
@@ -191,20 +194,36 @@ static WallTime related_deliveries_wait_end(const Outgoing *o)
         return WALL_NONE;
 }
 
-/* Returns the next morning if it is night and the SMS is over an hour late, or acknowledges a response that old, so
- * that it does not wake the customer. Otherwise returns unset. */
-static WallTime late_sms_night_delay_end(const Outgoing *o)
+/* Returns whether an appointment that the message makes, moves or cancels is due before `t`. */
+static bool concerns_appointment_before(const Outgoing *o, WallTime t)
+{
+        const FollowUp *coming = follow_up_appointment(o->s->c.follow_ups, o->tx->now);
+        if (!is_about_appointment(o->row->message))
+                return false;
+        return (coming && wall_before(coming->due_at, t)) || (wall_is_set(o->told.at) && wall_before(o->told.at, t));
+}
+
+/* Returns the customer's next morning if an SMS might wake them, and otherwise unset. At night, an SMS leaves only if
+ * it is punctual and they can expect it: they have just responded, the owner is at work in their time zone, or an
+ * appointment is at stake. */
+static WallTime sms_night_delay_end(const Outgoing *o)
 {
         const Txn *tx = o->tx;
-        const Zone *zone = party_zone(o->s->scene.owner);
-        const Civil now = zone_local(zone, tx->now);
-        const WallTime since = o->row->message == MESSAGE_CUSTOMER_RECEIVED ? o->s->c.submitted_at : o->row->due_at;
-        if (customer_channel_is_email(tx->config) || wall_since(tx->now, since).us <= SPAN_HOUR.us ||
-            (now.hour >= DAY_BEGINS && now.hour < DAY_ENDS))
+        const Civil now = zone_local(o->zone, tx->now);
+        if (customer_channel_is_email(tx->config) || (now.hour >= DAY_BEGINS && now.hour < DAY_ENDS))
                 return WALL_NONE;
-        Civil morning = civil_from_days(zone_day(zone, tx->now) + (now.hour >= DAY_ENDS));
-        morning.hour = DAY_BEGINS;
-        return zone_instant(zone, &morning);
+        const int64_t day = zone_day(o->zone, tx->now) + (now.hour >= DAY_ENDS);
+        const WallTime morning = zone_day_minute(o->zone, day, DAY_BEGINS * 60);
+
+        const bool is_acknowledgement = o->row->message == MESSAGE_CUSTOMER_RECEIVED;
+        const WallTime since = is_acknowledgement ? o->s->c.submitted_at : o->row->due_at;
+        if (wall_since(tx->now, since).us > SPAN_HOUR.us)
+                return morning;
+        if (is_acknowledgement || concerns_appointment_before(o, morning))
+                return WALL_NONE;
+        const bool has_owners_time =
+                zone_offset(o->zone, tx->now) == zone_offset(party_zone(o->s->scene.owner), tx->now);
+        return has_owners_time ? WALL_NONE : morning;
 }
 
 /* Returns when the message may be sent, and may set the row's detail to the reason; a time not after now means at
@@ -226,7 +245,7 @@ static WallTime send_time_decide(const Outgoing *o)
                         o->row->detail = TEXT("waiting: the message limit for this address has been reached");
                         return hour;
                 }
-        return wall_later(related_deliveries_wait_end(o), late_sms_night_delay_end(o));
+        return wall_later(related_deliveries_wait_end(o), sms_night_delay_end(o));
 }
 
 /* Sets *ret to the reason if the address's state or limits forbid the message, and sets the row's obstacle. The
@@ -354,6 +373,7 @@ static int outgoing_load(Outgoing *o)
         const CustomerLogRow *entry = customer_history_last_log_row(&o->history, o->row);
         o->address = customer_address(o->tx->config, o->s->response, o->tx->arena);
         o->hash = customer_current_address_hash(o->tx, o->s);
+        o->zone = customer_zone(o->tx, o->s, &o->history, o->s->memory);
         o->is_logged = entry && text_equal(entry->address, o->hash);
         o->told = customer_last_announced_appointment(o->tx, &o->history, o->row, o->hash);
         return 0;

@@ -962,6 +962,10 @@ const char *const schema_migrations[] = {
         " times INTEGER NOT NULL,"
         " PRIMARY KEY (field, day, source, unit, owner, value, scores)) WITHOUT ROWID, STRICT;"
         "ALTER TABLE score_version ADD COLUMN field_values TEXT;",
+
+        /* version 42 */
+        "ALTER TABLE customer_log ADD COLUMN zone TEXT;"
+        "ALTER TABLE customer_log ADD COLUMN is_reply INTEGER NOT NULL DEFAULT 0;",
 };
 /* clang-format on */
 

@@ -782,6 +782,8 @@ static const Column CUSTOMER_LOG[] = {
         { OF(CustomerLogRow, case_number) },
         { OF(CustomerLogRow, delivery) },
         { OF(CustomerLogRow, text), PERSONAL },
+        { OF(CustomerLogRow, zone), PERSONAL },
+        { OF(CustomerLogRow, is_reply) },
 };
 
 static const Column AGEING[] = {
