@@ -88,7 +88,7 @@ int conversation_load(const Txn *tx, const Subject *s, Conversation *ret)
         r = customer_address_state(tx, s, &all.address_state);
         if (r < 0)
                 return r;
-        all.refusal = message_refusal(tx, &s->c, all.address_state);
+        all.refusal = message_refusal(tx, &s->c, h, all.address_state);
         all.entries = arena_array(tx->arena, ConversationEntry,
                                   (size_t)h->event_count + (size_t)h->row_count + (size_t)h->log_count);
         received_entries_add(&s->c, &all);

@@ -152,7 +152,7 @@ const Option OPTIONS[] = {
           .sentence = "delay before asking \"Is it resolved?\", counted from the closing or the end of the last "
                       "commitment" },
         { "customer_messages.per_address", OPTION_INTEGER, .min = 1, .max = 100, .fallback = "10",
-          .sentence = "maximum number of messages to one address in seven days" },
+          .sentence = "maximum number of messages to one address in seven days, not counting replies to its own messages" },
         { "customer_messages.per_hour", OPTION_INTEGER, .min = 1, .max = 100000, .fallback = "100",
           .sentence = "maximum number of messages per hour; further messages wait, and operators are notified" },
         { "customer_messages.calling_code", OPTION_TEXT, .also = "country|country_code",

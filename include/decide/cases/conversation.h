@@ -4,7 +4,7 @@
  * Errors:  negative errno from the store. */
 #pragma once
 
-#include "outbox/customer_address.h"
+#include "outbox/customer_history.h"
 #include "txn/subject.h"
 
 /* customer_action.c
@@ -28,7 +28,7 @@ int unread_check(Txn *tx, const Subject *s, Act *act) MUST_CHECK;
 /* Decides whether the event counts as a reply to the customer's waiting messages, and sets event->answers. */
 int unanswered_settle(Txn *tx, Subject *s, const Act *act, CaseEvent *event) MUST_CHECK;
 /* Returns a translatable reason why staff cannot write to the customer, or NULL if they can. */
-const char *message_refusal(const Txn *tx, const Case *c, AddressState state);
+const char *message_refusal(const Txn *tx, const Case *c, const CustomerHistory *h, AddressState state);
 /* Checks whether the customer's action replies to a message from staff, and so counts as a contact. Returns 1 and
  * points *ret at that message if so, or else 0. */
 int replied_message_find(Txn *tx, const Subject *s, const Act *act, const CaseEvent **ret) MUST_CHECK;

@@ -15,3 +15,6 @@ int unanswered_messages_count(const EventRow *newest, int count, int32_t undeliv
 /* Returns whether the customer has confirmed the resolution with a comment or after a message, and staff have not
  * replied since. No reply is due then, but staff may still send one or dismiss it. */
 bool confirmation_comment_lacks_staff_reply(const EventRow *newest, int count);
+/* Returns whether a message or an appointment with this sequence number answers something that the customer wrote.
+ * The number may be that of the next event, count + 1. */
+bool event_answers_customer(const EventRow *newest, int count, int32_t sequence);

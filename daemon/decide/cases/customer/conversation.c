@@ -216,14 +216,17 @@ int replied_message_find(Txn *tx, const Subject *s, const Act *act, const CaseEv
         return MIN_OF(count, 0);
 }
 
-const char *message_refusal(const Txn *tx, const Case *c, AddressState state)
+const char *message_refusal(const Txn *tx, const Case *c, const CustomerHistory *h, AddressState state)
 {
         if (!tx->config->customers.channel)
                 return PHRASE("messages to customers are not set up");
         if (c->is_drill || (c->mode != MODE_LIVE && c->mode != MODE_TOO_OLD))
                 return PHRASE("messages to the customer are turned off for this case");
-        return customer_silence(tx, c) ? PHRASE("notifications are paused for this customer")
-                                       : address_state_problem(state);
+        if (customer_silence(tx, c))
+                return PHRASE("notifications are paused for this customer");
+        if (state == ADDRESS_AT_LIMIT && event_answers_customer(h->events, h->event_count, c->sequence + 1))
+                return NULL;
+        return address_state_problem(state);
 }
 
 static int address_state_load(Txn *tx, Subject *s, AddressState *ret)
@@ -235,9 +238,16 @@ static int address_state_load(Txn *tx, Subject *s, AddressState *ret)
 int resolve_message(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
         AddressState state;
-        const int r = address_state_load(tx, s, &state);
-        if (r < 0 || (act->reason = message_refusal(tx, &s->c, state)))
+        CustomerHistory h;
+        int r = address_state_load(tx, s, &state);
+        if (r < 0)
                 return r;
+        r = customer_history_load(tx, s->c.number, &h);
+        if (r < 0)
+                return r;
+        act->reason = message_refusal(tx, &s->c, &h, state);
+        if (act->reason)
+                return 0;
         if (text_trim(act->note).len == 0)
                 return act_reject(act, "text", PHRASE("enter a message"));
         if (!customer_channel_is_email(tx->config) && grapheme_count(tx->arena, act->note) > SMS_CHARACTERS_MAX)

@@ -8,6 +8,7 @@
 #include "outbox/opt_out.h"
 #include "outbox/outbox.h"
 #include "outbox/state.h"
+#include "outbox/unanswered.h"
 #include "store/outbox.h"
 
 enum {
@@ -43,19 +44,32 @@ const Silence *customer_silence(const Txn *tx, const Case *c)
         return NULL;
 }
 
+/* An address at its limit gets only an appointment that answers the customer's message, and corrections of one that
+ * it was told of. */
+static int limit_blocks_appointment_news(const Txn *tx, const Subject *s, bool *ret)
+{
+        CustomerHistory h;
+        const int r = customer_history_load(tx, s->c.number, &h);
+        if (r < 0)
+                return r;
+        const FollowUp *booked = follow_up_appointment(s->c.follow_ups, tx->now);
+        const bool is_reply = event_answers_customer(h.events, h.event_count, s->c.sequence + 1) ||
+                              (booked && event_answers_customer(h.events, h.event_count, booked->number));
+        const AppointmentTold told =
+                customer_last_announced_appointment(tx, &h, &(Delivery){ 0 }, customer_current_address_hash(tx, s));
+        *ret = !is_reply && !wall_is_set(told.at);
+        return 0;
+}
+
 int appointment_confirmation_is_blocked(const Txn *tx, const Subject *s, bool *ret)
 {
         AddressState state = ADDRESS_WORKING;
-        CustomerHistory h;
         const bool is_wanted = customer_gets_message_kind(tx, &s->c, MESSAGE_CUSTOMER_APPOINTMENT);
-        int r = is_wanted ? customer_address_state(tx, s, &state) : 0;
+        const int r = is_wanted ? customer_address_state(tx, s, &state) : 0;
         *ret = is_wanted && (state > ADDRESS_AT_LIMIT || customer_silence(tx, &s->c));
-        /* An address at its limit gets only corrections of an appointment that it was told of. */
-        if (r >= 0 && !*ret && state == ADDRESS_AT_LIMIT && (r = customer_history_load(tx, s->c.number, &h)) >= 0)
-                *ret = !wall_is_set(customer_last_announced_appointment(tx, &h, &(Delivery){ 0 },
-                                                                        customer_current_address_hash(tx, s))
-                                            .at);
-        return r;
+        if (r < 0 || *ret || state != ADDRESS_AT_LIMIT)
+                return r;
+        return limit_blocks_appointment_news(tx, s, ret);
 }
 
 static bool resolution_is_unconfirmed(const Case *c)

@@ -161,7 +161,8 @@ int customer_address_state_by_hash(const Txn *tx, Text address_hash, AddressStat
         *ret = ADDRESS_WORKING;
         for (int i = 0; i < count; i++) {
                 *ret = MAX_OF(*ret, STATES[rows[i].kind]);
-                messages += llabs(wall_since(tx->now, rows[i].at).us) < CUSTOMER_LIMIT_DAYS * SPAN_DAY.us;
+                if (!rows[i].is_reply)
+                        messages += llabs(wall_since(tx->now, rows[i].at).us) < CUSTOMER_LIMIT_DAYS * SPAN_DAY.us;
         }
         if (*ret == ADDRESS_WORKING && tx->config->customers.channel && messages >= tx->config->customers.per_address)
                 *ret = ADDRESS_AT_LIMIT;

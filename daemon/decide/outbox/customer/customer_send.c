@@ -14,6 +14,7 @@
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
 #include "outbox/state.h"
+#include "outbox/unanswered.h"
 #include "store/discontinuities.h"
 #include "store/outbox.h"
 #include "text/phrase.h"
@@ -39,6 +40,7 @@ typedef struct Outgoing {
         AddressState state;
         AppointmentTold told;
         bool is_logged; /* An earlier attempt has already counted towards this address's limits. */
+        bool is_reply;  /* It answers the customer's own message, so per_address does not apply. */
 } Outgoing;
 
 const Language *customer_language(const Config *config, Response *response)
@@ -143,6 +145,7 @@ static int customer_log_append(const Outgoing *o)
                 .delivery = o->row->row,
                 .text = arena_join(tx->arena, wording.title, TEXT("\n"), wording.body),
                 .zone = o->zone->name,
+                .is_reply = o->is_reply,
         };
         const int r = store_customer_log_add(tx->store, &entry);
         return r < 0 ? r : retention_track(tx, o->s->c.number, o->s->c.source, tx->now);
@@ -259,7 +262,8 @@ static int address_check_and_set_obstacle(const Outgoing *o, const char **ret)
         };
         const Txn *tx = o->tx;
         o->row->obstacle = OBSTACLES[o->state];
-        if (o->state <= ADDRESS_AT_LIMIT && (o->is_logged || message_corrects_appointment(o)))
+        const bool is_exempt = o->is_logged || o->is_reply || message_corrects_appointment(o);
+        if (o->state <= ADDRESS_AT_LIMIT && is_exempt)
                 return 0;
         if (o->state != ADDRESS_INVALID)
                 *ret = address_state_problem(o->state);
@@ -362,6 +366,14 @@ static int hourly_limit_apply(Txn *tx, Delivery *row)
         return r < 0 ? r : 1;
 }
 
+static bool message_is_reply(const CustomerHistory *h, const Delivery *row)
+{
+        if (row->message == MESSAGE_CUSTOMER_MESSAGE)
+                return event_answers_customer(h->events, h->event_count, delivery_staff_message_event(row));
+        return row->message == MESSAGE_CUSTOMER_APPOINTMENT &&
+               event_answers_customer(h->events, h->event_count, delivery_follow_up_number(row));
+}
+
 static int outgoing_load(Outgoing *o)
 {
         int r = customer_history_load(o->tx, o->row->case_number, &o->history);
@@ -375,6 +387,7 @@ static int outgoing_load(Outgoing *o)
         o->hash = customer_current_address_hash(o->tx, o->s);
         o->zone = customer_zone(o->tx, o->s, &o->history, o->s->memory);
         o->is_logged = entry && text_equal(entry->address, o->hash);
+        o->is_reply = message_is_reply(&o->history, o->row);
         o->told = customer_last_announced_appointment(o->tx, &o->history, o->row, o->hash);
         return 0;
 }

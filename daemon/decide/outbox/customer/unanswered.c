@@ -48,3 +48,14 @@ bool confirmation_comment_lacks_staff_reply(const EventRow *newest, int count)
         }
         return false;
 }
+
+bool event_answers_customer(const EventRow *newest, int count, int32_t sequence)
+{
+        const EventRow *first;
+        const int earlier_count = MIN_OF(sequence - 1, count);
+        if (earlier_count <= 0)
+                return false;
+        const EventRow *earlier = newest + (count - earlier_count);
+        return unanswered_messages_count(earlier, earlier_count, 0, &first) > 0 ||
+               confirmation_comment_lacks_staff_reply(earlier, earlier_count);
+}
