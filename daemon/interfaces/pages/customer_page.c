@@ -20,7 +20,7 @@ enum {
 typedef struct CustomerVisit {
         Visit *v;
         Text address_hash;
-        bool is_expired;
+        bool is_past_expiry;
         unsigned status;   /* The HTTP status for a refused form. */
         const char *error; /* The reason for the refusal, as a PHRASE, or NULL. */
         /* The remaining members are set when the case is loaded. */
@@ -41,12 +41,23 @@ static bool mail_to_customer_is_blocked(const CustomerVisit *x)
         return !address_is_usable(x->address_state);
 }
 
+/* A link outlasts its expiry while the customer still waits for something, because they may get no newer one. */
+static bool link_opens_page(const CustomerVisit *x)
+{
+        if (!x->is_valid)
+                return false;
+        if (!x->is_past_expiry || x->c.state != CASE_CLOSED)
+                return true;
+        return follow_up_last(x->c.follow_ups, FOLLOW_UP_COMMITMENT) ||
+               follow_up_last(x->c.follow_ups, FOLLOW_UP_REPLY);
+}
+
 static void notice_respond(const CustomerVisit *x, unsigned status, const char *notice)
 {
         Buffer b = buffer_in(x->v->request->arena);
         JsonWriter w = json_writer(&b);
         json_object(&w, J_WORD("notice", notice), J_TEXT("privacy_url", x->v->config->customers.privacy_url),
-                    J_BOOL("has_page", x->is_valid && !x->is_expired),
+                    J_BOOL("has_page", link_opens_page(x)),
                     J_BOOL("can_resume", status == 410 && mail_to_customer_is_blocked(x)),
                     J_BOOL("can_unsubscribe", status == 410 && x->address_state != ADDRESS_UNSUBSCRIBED));
         visit_respond_public(x->v, status, PAGE_CUSTOMER_HTML, buffer_text(&b));
@@ -272,7 +283,7 @@ static void customer_request_dispatch(Request *q)
                 request_update(q, unsubscribes ? address_unsubscribe : messages_resume);
         } else if (unsubscribes) {
                 notice_respond(x, 200, x->address_state == ADDRESS_UNSUBSCRIBED ? "unsubscribed" : "unsubscribe");
-        } else if (x->is_expired || !x->is_valid) {
+        } else if (!link_opens_page(x)) {
                 notice_respond(x, 410, "invalid");
         } else if (is_post && !x->error) {
                 posted_form_handle(x);
