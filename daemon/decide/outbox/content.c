@@ -354,8 +354,9 @@ Text outbox_note(const Txn *tx, const Subject *subject, const Delivery *row)
         Text who = sayer ? sayer->name : text_from(phrase(language, PHRASE("an administrator")));
         Text when = wording_time(tx->arena, &(Reader){ reader ? reader->zone : NULL, language }, WALL_NONE, s->when,
                                  DAY_NAMED_AT);
+        Text what = s->is_note_phrase ? text_from(phrase(language, arena_text(tx->arena, s->note).data)) : s->note;
         return arena_capital(tx->arena, phrase_with(tx->arena, language, s->saying, { "who", who }, { "when", when },
-                                                    { "what", s->note }));
+                                                    { "what", what }));
 }
 
 void outbox_send(Txn *tx, const Subject *s, const Case *c, const Delivery *row)

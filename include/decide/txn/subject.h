@@ -17,6 +17,7 @@ typedef struct Subject {
         const char *saying; /* a phrase with %who% and %what%, in which the note is the latter; NULL: it stands alone */
         Text sayer;         /* id of who says it */
         WallTime when;      /* for %when% in it */
+        bool is_note_phrase; /* The note in the saying is translated too, if the catalogue has it. */
         Text answered_by, answer; /* the event answers a request for help: in a MESSAGE_NOTE, these replace the note */
         RecipientKind asker_role; /* but only for this recipient */
         const char *doubt;        /* a phrase that replaces the note in a MESSAGE_OUTCOME_CHECK */
@@ -59,6 +60,7 @@ static inline void subject_say(Subject *s, const char *saying, Text by, Text wha
         s->saying = saying;
         s->sayer = by;
         s->note = what;
+        s->is_note_phrase = false;
 }
 Text txn_actor_name(const Txn *tx, Text by); /* "an administrator" */
 /* The contact that counts, or the act that has closed it; *ret NULL: it is open, or nobody knows any more. */

@@ -289,8 +289,10 @@ static int undelivered_record(Txn *tx, Subject *s, const CustomerHistory *h, con
         if (!group_has(s->scene.owner.group, writer))
                 steps_append(&event.tells, ladder_tell(&s->scene, writer, RECIPIENT_PERSON, MESSAGE_NOTE, tx->arena),
                              tx->arena);
-        subject_say(s, PHRASE("%who%'s message to the customer was not delivered: %what%"), writer,
-                    row->detail.data ? row->detail : TEXT("?"));
+        Text reason = row->detail.data ? row->detail : TEXT("?");
+        const bool is_our_reason = text_scan(&reason, CUSTOMER_UNSENT);
+        subject_say(s, PHRASE("%who%'s message to the customer was not delivered: %what%"), writer, reason);
+        s->is_note_phrase = is_our_reason;
         return case_apply(tx, s, &event, &outcome);
 }
 
