@@ -13,7 +13,7 @@
 #include "store/id.h"
 
 enum {
-        LINK_PERIOD_MINUTES = 10 /* A person gets one link in this time, however often somebody asks for it. */
+        LINK_PERIOD_MINUTES = 10 /* A link is sent once in this time, however often somebody asks for it. */
 };
 
 /* Returns the channel for a receipt: mail for a reply by mail, and the person's first working channel of the same
@@ -71,8 +71,11 @@ int outbox_reply(Session *session, int64_t case_number, Text person, ReplyRoute 
 
 int outbox_send_link(Session *session, Text person, Text expired, WallTime now)
 {
+        /* Anybody can vary the query, so it must not make a request a new one. */
+        Text query = expired, signed_path = TEXT("");
+        (void)text_split(&query, '?', &signed_path);
         Delivery row = {
-                .key = delivery_key_of_sign_in_link(now, span_times(SPAN_MINUTE, LINK_PERIOD_MINUTES)),
+                .key = delivery_key_of_sign_in_link(now, span_times(SPAN_MINUTE, LINK_PERIOD_MINUTES), signed_path),
                 .recipient = person,
                 .why = RECIPIENT_PERSON,
                 .message = MESSAGE_LINK,

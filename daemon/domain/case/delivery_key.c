@@ -20,9 +20,10 @@ DeliveryKey delivery_key_unique(void)
         return (DeliveryKey){ RUNG_PLAIN, OCCURRENCE_OWN };
 }
 
-DeliveryKey delivery_key_of_sign_in_link(WallTime now, Span period)
+DeliveryKey delivery_key_of_sign_in_link(WallTime now, Span period, Text expired)
 {
-        return (DeliveryKey){ RUNG_OF_LINKS, (int32_t)(now.us / period.us) };
+        const uint64_t period_number = (uint64_t)(now.us / period.us);
+        return (DeliveryKey){ RUNG_OF_LINKS, (int32_t)((text_hash(expired) + period_number) & INT32_MAX) };
 }
 
 DeliveryKey delivery_key_of_team_link(Text scope)

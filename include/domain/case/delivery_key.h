@@ -8,7 +8,7 @@
  *     a step of the escalation policy   the step's index, from 0           0, then 1, 2 ... if the step repeats
  *     caused by an event of its case    minus the event's sequence         by kind of Message: see the last section
  *     caused by neither                 RUNG_PLAIN                         its number, if it has one
- *     a sign-in link                    RUNG_OF_LINKS                      the period in which it was requested
+ *     a sign-in link                    RUNG_OF_LINKS                      a hash of the link that it replaces, plus the period
  *     a renewed team link               RUNG_OF_TEAM_LINKS                 a hash of what it opens; the epoch is the day
  *     a digest                          RUNG_OF_DIGESTS                    the digest's number
  *     a case's state, for a CRM         RUNG_OF_SYNC                       a counter of changes
@@ -56,7 +56,7 @@ DeliveryKey delivery_key_plain(int64_t number);
 DeliveryKey delivery_key_unique(void);
 
 /* Returns the key of a sign-in link. All requests within one period of this length get the same key. */
-DeliveryKey delivery_key_of_sign_in_link(WallTime now, Span period);
+DeliveryKey delivery_key_of_sign_in_link(WallTime now, Span period, Text expired);
 
 /* Returns the key of a renewed team link. Links with the same `scope` get the same key. */
 DeliveryKey delivery_key_of_team_link(Text scope);

@@ -11,7 +11,7 @@ from datetime import timedelta
 import pytest
 from delivery.test_customer_messages import Shop, link, text
 from harness.chats import page, secret_file
-from harness.company import complaint, day
+from harness.company import Company, complaint, day
 from harness.core import Env, eventually
 from harness.forms import Page
 from harness.reply_team import reply_to
@@ -19,7 +19,7 @@ from intake.test_review import restart_later
 from replies import test_chat_buttons as chat
 from replies.test_cover import ANA, Office
 
-from web.test_page import token
+from web.test_page import case_token, token
 
 NEW = "ana.lima@example.com"
 LIST = "links in earlier messages no longer work"
@@ -185,3 +185,14 @@ def test_a_login_is_for_the_row_with_duties_and_ends_with_its_address(env: Env) 
     assert b"Marta" in get("/me/", cookie).read()
     change_address(shop, NEW)
     assert get("/me/", cookie).status == 303
+
+
+def test_each_expired_link_is_renewed_once(env):
+    company = Company(env).start(complaint("Marta", "ana"), complaint("Olga", "ana"))
+    expired = [f"{company.url}/c/{case_token(company, 'ana', number, until=1e9)}" for number in (1, 2)]
+    for url in expired * 3:
+        assert "Check your messages" in Page(url).submit(result="new-link").text
+    eventually(company.daemon.is_settled, "the links are sent")
+    bodies = [json.loads(record["body"]) for record in company.receivers.records("http")]
+    titles = [Page(body["data"]["url"]).text.split()[1] for body in bodies if body["type"] == "link"]
+    assert set(titles) == {"Marta", "Olga"} and len(titles) <= 4, "each is sent again only if a ten-minute period ends meanwhile"

@@ -292,7 +292,7 @@ def test_who_has_an_old_link_or_none_is_sent_a_new_one(env: Env) -> None:
     mistyped = start.ask("POST", {"email": "ana.example.com"})
     assert mistyped.status == 422 and 'value="ana.example.com"' in mistyped.text
     assert start.ask("POST", {"email": "Ben@Example.com"}).status == 303
-    eventually(lambda: len(links()) == 2, "Ben has his, Ana no second one so soon")
+    eventually(lambda: len(links()) == 3, "Ana and Ben each have a link to their work")
 
 
 def test_the_board_has_the_figures_of_status_and_is_for_those_above(env: Env) -> None:
