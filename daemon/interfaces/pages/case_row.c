@@ -1,4 +1,5 @@
 /* case_row.c - writes one case as a list row, for any page. */
+#include "call_request.h"
 #include "page_parts.h"
 #include "text/grapheme.h"
 #include "values/account_name.h"
@@ -17,17 +18,22 @@ bool page_can_reassign(const PageView *p, const Case *c)
 int page_call_preference_write(const PageView *p, const Case *c, Arena *scratch)
 {
         EventRow *newest = NULL;
-        const int count = c->state == CASE_OPEN && c->sequence > 1
-                                  ? store_events(session_store(p->session), c->number, PAGE_ALL, scratch, &newest)
-                                  : 0;
-        const EventRow *wish = events_find_call_preference(newest, count, false),
-                       *timed = events_find_call_preference(newest, count, true);
-        if (wish) {
-                json_key(&p->q->json, "row_wish");
-                json_object(&p->q->json, J_TEXT("wanted", page_time(p, timed ? timed->event.due_at : WALL_NONE)),
-                            J_TEXT("text", grapheme_excerpt(scratch, wish->event.note, EXCERPT_CHARACTERS)));
-        }
-        return MIN_OF(count, 0);
+        if (!case_awaits_call(c) || c->sequence <= 1)
+                return 0;
+        const int count = store_events(session_store(p->session), c->number, PAGE_ALL, scratch, &newest);
+        if (count < 0)
+                return count;
+        const CallRequest request = call_request_find(c, newest, count);
+        if (!request.latest)
+                return 0;
+
+        const EventRow *asked = request.timed ?: request.first;
+        const Text later = request.latest == asked ? TEXT_NONE : request.latest->event.note;
+        json_key(&p->q->json, "row_wish");
+        json_object(&p->q->json, J_TEXT("wanted", page_time(p, asked->event.due_at)),
+                    J_TEXT("text", grapheme_excerpt(scratch, asked->event.note, EXCERPT_CHARACTERS)),
+                    J_TEXT("later", grapheme_excerpt(scratch, later, EXCERPT_CHARACTERS)));
+        return 0;
 }
 
 /* Adds the deadline for answering the customer's message, and the time of the next call. */

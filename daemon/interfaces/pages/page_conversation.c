@@ -1,5 +1,6 @@
 /* page_conversation.c - writes the conversation on the case page: unanswered messages, sent messages, the customer's
  * address, and a draft message. */
+#include "call_request.h"
 #include "cases/mark.h"
 #include "outbox/customer.h"
 #include "outbox/customer_zone.h"
@@ -8,7 +9,8 @@
 #include "text/sink.h"
 
 enum {
-        WAITING_SHOWN = 3, /* Only the latest unanswered messages are quoted; the timeline shows all. */
+        WAITING_SHOWN = 3,  /* Only the latest unanswered messages are quoted; the timeline shows all. */
+        REQUESTS_SHOWN = 3, /* The same for the messages before a call, not counting the first and those with a time. */
         NAME_CHARACTERS = 60
 };
 
@@ -61,29 +63,6 @@ void page_delivery_write(const CasePage *page, const ConversationEntry *entry)
 
 /* ---- The customer's messages and requests ---- */
 
-const EventRow *events_find_call_preference(const EventRow *newest, int count, bool with_time)
-{
-        for (int i = 0; i < count; i++) {
-                const EventKind kind = newest[i].event.kind;
-                if (kind == EVENT_PREFER && (!with_time || wall_is_set(newest[i].event.due_at)))
-                        return &newest[i];
-                if ((kind == EVENT_CONTACT || kind == EVENT_CLOSE) && !events_is_undone(newest, i))
-                        break;
-        }
-        return NULL;
-}
-
-/* Returns the customer's preferred call time as the value of a datetime-local input. It is absent if that time has
- * passed, or an appointment has been made since. */
-static Text preferred_time_input_value(const CasePage *page, const EventRow *wish)
-{
-        const PageView *p = page->p;
-        const FollowUp *agreed = follow_up_appointment(page->c->follow_ups, p->now);
-        if (!wall_before(p->now, wish->event.due_at) || (agreed && agreed->number > wish->sequence))
-                return TEXT_NONE;
-        return page_time_input_value(p, wish->event.due_at);
-}
-
 static bool note_is_hidden_from_team(const CasePage *page, const CaseEvent *e)
 {
         return page->p->link.team.data && !page_shows_note(page, e);
@@ -132,18 +111,44 @@ static int32_t unanswered_write_get_first_sequence(const CasePage *page, const W
         return first;
 }
 
-static void customer_requests_write(const CasePage *page)
+/* Writes the messages that the customer sent for the coming call, oldest first. Those from `first_quoted` on are left
+ * out, because they are shown as unanswered. */
+static void call_request_messages_write(const CasePage *page, const CallRequest *request, int32_t first_quoted)
 {
-        const Work *reply = work_find(page->work, WORK_REPLY);
-        const EventRow *wish =
-                page->c->state == CASE_OPEN ? events_find_call_preference(page->newest, page->count, false) : NULL;
-        const EventRow *timed = wish ? events_find_call_preference(page->newest, page->count, true) : NULL;
-        const int32_t first_quoted = reply ? unanswered_write_get_first_sequence(page, reply) : 0;
-        if (wish && (first_quoted == 0 || wish->sequence < first_quoted))
-                page_event_write(page, "wish", &wish->event);
-        if (timed)
-                json_members(&page->p->q->json, J_TEXT("wanted_at", preferred_time_input_value(page, timed)),
-                             J_TEXT("wanted", page_time(page->p, timed->event.due_at)));
+        JsonWriter *w = &page->p->q->json;
+        int left = 0, omitted = 0;
+        for (const EventRow *row = page->newest; row < page->newest + page->count; row++)
+                left += call_request_includes(request, row);
+
+        json_field_open(w, "requests", '[');
+        for (int i = page->count - 1; i >= 0; i--) {
+                const EventRow *row = &page->newest[i];
+                if (!call_request_includes(request, row))
+                        continue;
+                const bool is_recent = left-- <= REQUESTS_SHOWN;
+                const bool has_time = wall_is_set(row->event.due_at);
+                if (first_quoted > 0 && row->sequence >= first_quoted)
+                        break;
+                if (!has_time && !page_shows_note(page, &row->event))
+                        continue;
+                if (is_recent || has_time || row == request->first)
+                        page_event_write(page, NULL, &row->event);
+                else
+                        omitted++;
+        }
+        json_close(w, ']');
+        json_members(w, J_INTEGER("omitted", first_quoted > 0 ? 0 : omitted));
+}
+
+/* Writes the time that the rep can confirm with one tap. A later message may have withdrawn it. */
+static void requested_time_write(const CasePage *page, const CallRequest *request)
+{
+        const PageView *p = page->p;
+        if (!request->timed || request->is_time_answered || !wall_before(p->now, request->timed->event.due_at))
+                return;
+        const WallTime at = request->timed->event.due_at;
+        json_members(&p->q->json, J_TEXT("wanted_at", page_time_input_value(p, at)), J_TEXT("wanted", page_time(p, at)),
+                     J_BOOL("is_wanted_doubtful", request->latest != request->timed));
 }
 
 /* Writes the customer's latest input as "last_message", if it is a message that no longer awaits an answer. The page
@@ -215,8 +220,13 @@ void page_customer_messages_write(const CasePage *page)
 {
         if (page->p->link.team.data && !page->has_words)
                 return;
-        customer_requests_write(page);
-        last_message_write_if_answered(page);
+        const Work *reply = work_find(page->work, WORK_REPLY);
+        const CallRequest request = call_request_find(page->c, page->newest, page->count);
+        const int32_t first_quoted = reply ? unanswered_write_get_first_sequence(page, reply) : 0;
+        call_request_messages_write(page, &request, first_quoted);
+        requested_time_write(page, &request);
+        if (!request.latest)
+                last_message_write_if_answered(page);
 }
 
 /* Users may not mark or dismiss a message that they cannot read. Recording a call counts as answering the message

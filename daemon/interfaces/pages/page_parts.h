@@ -37,7 +37,7 @@ bool page_can_reassign(const PageView *p, const Case *c);
  * let the user open that page. Access to this one case, as a link or a task gives it, is not enough. */
 int64_t page_account_link_key(const PageView *p, const Case *c, Text name, Arena *scratch);
 int list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scratch) MUST_CHECK;
-/* Adds the customer's preferred time for the call, if the case is open, for part-row-wish.html (case_row.c). */
+/* Adds the customer's request for the coming call, for part-case-row.html (case_row.c). */
 int page_call_preference_write(const PageView *p, const Case *c, Arena *scratch) MUST_CHECK;
 
 /* Defined in page_values.c: */
@@ -121,10 +121,7 @@ void page_deadlines_and_calls_write(const CasePage *page); /* Adds only the case
 int page_conversation_load(CasePage *page) MUST_CHECK;
 /* Returns the conversation entry of the event with this sequence number, or NULL. */
 const ConversationEntry *page_conversation_entry(const CasePage *page, int32_t sequence);
-/* Returns the customer's latest call preference (EVENT_PREFER) since the last contact or closing, or NULL. With
- * with_time, only a preference that names a time counts. */
-const EventRow *events_find_call_preference(const EventRow *newest, int count, bool with_time);
-/* Adds the customer's unanswered messages, or else their latest message. */
+/* Adds the customer's unanswered messages, and what they asked of the coming call or else their latest message. */
 void page_customer_messages_write(const CasePage *page);
 /* Adds the output of page_customer_messages_write(), and the actions that the user can take on those messages. */
 void page_reply_section_write(const CasePage *page);
