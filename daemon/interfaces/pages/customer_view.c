@@ -3,6 +3,7 @@
  * details. */
 #include "customer_view.h"
 
+#include "customer_appointment.h"
 #include "text/outside.h"
 
 typedef struct Writing {
@@ -108,9 +109,12 @@ static WallTime commitment_due_on_later_day(const Writing *x, WallTime after)
 
 static void dates_write(const Writing *x)
 {
-        const FollowUp *appointment = follow_up_appointment(x->s->c.follow_ups, x->tx->now);
+        const CustomerAppointment appointment =
+                customer_appointment_find(&x->s->c, &x->all->history, x->tx->now, x->tx->arena);
         json_members(x->w, J_TEXT("zone_label", wording_zone(x->tx->arena, x->reader.zone)),
-                     J_TEXT("appointment", time_text(x, appointment ? appointment->due_at : WALL_NONE)));
+                     J_WORD("appointment_state", appointment_state_text(appointment.state)),
+                     J_TEXT("appointment", time_text(x, appointment.at)),
+                     J_TEXT("moved_from", time_text(x, appointment.moved_from)));
         json_field_open(x->w, "promised", '[');
         for (WallTime t = commitment_due_on_later_day(x, WALL_NONE); wall_is_set(t);
              t = commitment_due_on_later_day(x, t))
