@@ -80,7 +80,7 @@ static void series_write(const PageView *p, const NoticeSeries *series)
         json_object(&p->q->json, J_TEXT("at", page_time(p, series->first->at)), J_WORD("kind", "repeated"),
                     J_WORD("message", message_text(series->first->message)), J_INTEGER("count", series->count),
                     J_TEXT("recipients", recipient_names(p, series->recipients)),
-                    J_TEXT("last", wording_time(p->q->arena, &p->eyes, p->now, series->last->at, DAY_NAMED_AT)));
+                    J_TEXT("last", page_time(p, series->last->at)));
 }
 
 void history_notices_flush(const PageView *p, HistoryNotices *notices)

@@ -58,11 +58,25 @@ static Text event_team_channel(const CaseEvent *e)
         return text_is(e->door, DOOR_TEAM) ? e->caller : TEXT_NONE;
 }
 
+/* Returns the time of the upcoming appointment that this one replaced, or unset if the event moved none. */
+static WallTime appointment_moved_from(const CasePage *page, const CaseEvent *e)
+{
+        for (size_t i = 0; e->kind == EVENT_APPOINTMENT && i < e->follow_ups.count; i++) {
+                const FollowUp *change = &e->follow_ups.items[i];
+                const CaseEvent *booking = page_event(page, change->number);
+                const bool ends_appointment = !wall_is_set(change->due_at) && booking->kind == EVENT_APPOINTMENT;
+                if (ends_appointment && wall_before(e->at, booking->due_at) && booking->due_at.us != e->due_at.us)
+                        return booking->due_at;
+        }
+        return WALL_NONE;
+}
+
 /* Writes an event as a JSON object, which the caller must close. The note, amount and cause are included only with
  * has_words, because notes may quote the customer. `commitment` is the text of the commitment that the event
  * settles. */
-static void event_object_open(const PageView *p, const CaseEvent *e, bool has_words, Text commitment)
+static void event_object_open(const CasePage *page, const CaseEvent *e, bool has_words, Text commitment)
 {
+        const PageView *p = page->p;
         JsonWriter *w = &p->q->json;
         const WallTime done_at = case_event_done_at(e);
         const bool has_outcome = e->kind == EVENT_CLOSE || e->kind == EVENT_AMEND;
@@ -78,7 +92,9 @@ static void event_object_open(const PageView *p, const CaseEvent *e, bool has_wo
                 J_BOOL("is_by_person", page_event_is_by_staff(p, e)), J_BOOL("by_itself", case_event_is_nobodys(e)),
                 J_BOOL("is_customers", case_event_is_customers(e) || quotes_response));
         json_members(w, J_BOOL("is_manual", source_is_manual(e->source)), J_TEXT("via_team", event_team_channel(e)),
-                     J_BOOL("is_mark", e->is_mark));
+                     J_BOOL("is_mark", e->is_mark),
+                     J_BOOL("is_to_you", text_equal(e->kind == EVENT_REFER ? e->keeper : e->owner, p->reader->id)),
+                     J_TEXT("former_due", page_time(p, appointment_moved_from(page, e))));
         json_members(w, J_TEXT("result", e->result), J_TEXT("channel", e->channel),
                      J_TEXT("to", e->owner.data ? page_name(p, e->owner) : TEXT_NONE),
                      J_TEXT("keeper", e->keeper.data ? page_name(p, e->keeper) : TEXT_NONE),
@@ -97,10 +113,10 @@ static void event_object_open(const PageView *p, const CaseEvent *e, bool has_wo
         }
 }
 
-static void event_write(const PageView *p, const CaseEvent *e, bool has_words)
+static void event_write(const CasePage *page, const CaseEvent *e, bool has_words)
 {
-        event_object_open(p, e, has_words, TEXT_NONE);
-        json_close(&p->q->json, '}');
+        event_object_open(page, e, has_words, TEXT_NONE);
+        json_close(&page->p->q->json, '}');
 }
 
 bool page_shows_note(const CasePage *page, const CaseEvent *e)
@@ -121,7 +137,7 @@ void page_event_write(const CasePage *page, const char *key, const CaseEvent *e)
                 return;
         if (key)
                 json_key(&page->p->q->json, key);
-        event_write(page->p, e, page_shows_note(page, e));
+        event_write(page, e, page_shows_note(page, e));
 }
 
 /* Returns the index in page->newest of the user's last action if it is recent enough to undo, and otherwise -1. */
@@ -165,10 +181,10 @@ void page_saved_write(const CasePage *page)
                               : p->link.sequence >= last->sequence)
                 return;
         json_key(w, "saved");
-        event_write(p, &last->event, false);
+        event_write(page, &last->event, false);
         if (is_pair) {
                 json_key(w, "saved_earlier");
-                event_write(p, earlier, false);
+                event_write(page, earlier, false);
         }
         if (last->event.kind == EVENT_CLOSE && !page->c->is_drill)
                 json_members(w, J_WORD("warning", outcome_warning(page->c, last->event.outcome)));
@@ -225,7 +241,7 @@ static void eventless_entry_write(const CasePage *page, const ConversationEntry 
         json_close(w, '}');
 }
 
-static int history_entry_write(const CasePage *page, const EventRow *row, HistoryNotices *notices)
+static int history_entry_write(const CasePage *page, const EventRow *row, bool is_undone, HistoryNotices *notices)
 {
         const PageView *p = page->p;
         const int32_t end = page->history_end;
@@ -238,8 +254,13 @@ static int history_entry_write(const CasePage *page, const EventRow *row, Histor
         history_notices_flush(p, notices);
         const bool shows_note = page->has_words && (is_own || row->sequence < end);
         const bool shows_commitment = quoted.keeps < end && quoted.kind != EVENT_UNDELIVERED;
-        event_object_open(p, &quoted, shows_note, shows_commitment ? page_event(page, quoted.keeps)->note : TEXT_NONE);
-        json_field_bool(&p->q->json, "awaits_answer", said && said->awaits_answer);
+        event_object_open(page, &quoted, shows_note,
+                          shows_commitment ? page_event(page, quoted.keeps)->note : TEXT_NONE);
+        json_members(&p->q->json, J_BOOL("awaits_answer", said && said->awaits_answer), J_BOOL("is_undone", is_undone));
+        if (quoted.kind == EVENT_UNDO) {
+                json_key(&p->q->json, "undone");
+                event_write(page, page_event(page, quoted.undoes), false);
+        }
         if (said && said->row)
                 page_delivery_write(page, said);
         json_close(&p->q->json, '}');
@@ -264,6 +285,7 @@ int page_history_write(const CasePage *page)
         const int shown = shown_event_count(page, shows_all ? HISTORY_EVENTS_MAX : HISTORY_EVENTS);
         json_members(&p->q->json, J_BOOL("is_shortened", page->count > shown), J_BOOL("shows_all", shows_all),
                      J_BOOL("has_conversation", page->has_messages || all->count > 0));
+        const bool *is_undone = events_find_undone(page->newest, page->count, p->q->arena);
         Case replayed = { .number = page->c->number };
         HistoryNotices notices = { 0 };
         size_t next = 0;
@@ -278,7 +300,7 @@ int page_history_write(const CasePage *page)
                                 eventless_entry_write(page, &all->entries[next], &notices);
                 if (i >= shown || (row->sequence > page->history_end && !text_equal(row->event.by, p->reader->id)))
                         continue;
-                const int r = history_entry_write(page, row, &notices);
+                const int r = history_entry_write(page, row, is_undone[row->sequence], &notices);
                 if (r < 0)
                         return r;
                 history_notices_add(p, &row->event, &outcome, &notices);

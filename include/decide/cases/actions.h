@@ -73,4 +73,7 @@ int bounce_record(Txn *tx, Subject *s, CaseEvent *event) MUST_CHECK; /* of an at
 /* undo.c: fill the event from the circumstances, or refuse the act. */
 int reopening_resolve(Txn *tx, Subject *s, WallTime asked_at, CaseEvent *event) MUST_CHECK;
 int resolve_undo(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
+/* Returns, by sequence number, which events no longer stand: those that were undone, and the actions that depended on them, such as a
+ * closing after a mistaken contact. */
+const bool *events_find_undone(const EventRow *newest, int count, Arena *arena);
 int resolve_reopen(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;

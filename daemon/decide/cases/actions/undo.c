@@ -135,8 +135,8 @@ static FollowUpList moves_replay(const Case *c, FollowUpList stored, int32_t seq
 }
 
 /* *ret_before: as it was when the act was told. What somebody did because of it, such as closing a case whose customer
- * had not been reached after all, falls with it. */
-static void case_without(const Txn *tx, const Past *p, int32_t undone, int64_t number, Case *ret_before, Case *ret)
+ * had not been reached after all, falls with it. If has_fallen is given, such an action is set in it, by sequence number. */
+static void case_without(Arena *arena, const Past *p, int32_t undone, int64_t number, bool *has_fallen, Case *ret_before, Case *ret)
 {
         Case c = { 0 };
         c.number = number;
@@ -152,15 +152,41 @@ static void case_without(const Txn *tx, const Past *p, int32_t undone, int64_t n
                 else if (i > undone && e.kind == EVENT_FLAGGED)
                         e.has_steps = case_starts_ladder(&c, EVENT_FLAGGED, e.mode, e.submitted_at);
                 else if (i > undone && e.kind == EVENT_ASSIGN)
-                        e.follow_ups = moves_replay(&c, e.follow_ups, i, tx->arena);
+                        e.follow_ups = moves_replay(&c, e.follow_ups, i, arena);
                 if (i > undone && e.reschedules) { /* only its corrected times; the job does the rest again */
                         e.has_steps &= c.mode == MODE_TOO_OLD;
                         e.follow_ups = (FollowUpList){ 0 };
                 }
-                case_step(&c, &e, tx->arena, &outcome);
+                case_step(&c, &e, arena, &outcome);
+                if (has_fallen && i > undone && outcome.refusal && is_of_a_person(&e))
+                        has_fallen[i] = true;
                 c = outcome.next;
         }
         *ret = c;
+}
+
+static bool has_standing_action_after(const Past *p, const bool *is_undone, int32_t sequence)
+{
+        for (int32_t i = sequence + 1; i <= p->count; i++)
+                if (!is_undone[i] && past_event(p, i)->kind != EVENT_UNDO && is_of_a_person(past_event(p, i)))
+                        return true;
+        return false;
+}
+
+const bool *events_find_undone(const EventRow *newest, int count, Arena *arena)
+{
+        bool *is_undone = arena_array(arena, bool, (size_t)count + 1);
+        for (int32_t i = 1; i <= count; i++) {
+                const CaseEvent *undo = &newest[count - i].event;
+                const Past earlier = { newest + (count - i + 1), i - 1 };
+                Case before, after;
+                if (undo->kind != EVENT_UNDO || undo->undoes < 1 || undo->undoes >= i)
+                        continue;
+                is_undone[undo->undoes] = true;
+                if (has_standing_action_after(&earlier, is_undone, undo->undoes))
+                        case_without(arena, &earlier, undo->undoes, 0, is_undone, &before, &after);
+        }
+        return is_undone;
 }
 
 /* ---- what the ladder owes --------------------------------------------------------------------------------------- */
@@ -451,7 +477,7 @@ int resolve_undo(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                         r = stranded_request_job(tx, true);
         if (r < 0)
                 return r;
-        case_without(tx, &past, event->undoes, act->case_number, &before, back);
+        case_without(tx->arena, &past, event->undoes, act->case_number, NULL, &before, back);
         const CaseEvent *undone = past_event(&past, event->undoes);
         standing_find(&past, back, event->undoes, tx->batch->arena, act);
         bool was_open = s->c.state == CASE_OPEN;
