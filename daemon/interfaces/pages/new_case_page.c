@@ -4,6 +4,7 @@
 #include "base/number_set.h"
 #include "cases/manual_case.h"
 #include "query/case_list.h"
+#include "rules/route.h"
 #include "store/accounts.h"
 #include "store/id.h"
 #include "store/responses.h"
@@ -74,6 +75,20 @@ static int account_suggestions_write(const PageView *p)
         return 0;
 }
 
+/* Writes whom the routes choose for a complaint without any details, and whether the user could then correct it. */
+static void default_owner_write(const PageView *p)
+{
+        Arena *arena = p->q->arena;
+        Response blank = { .source = &p->config->manual_source, .submitted = p->now };
+        response_read_fields(NULL, &p->config->fields, arena, &blank);
+        const Party owner = route_party(&p->config->routes, &p->config->roster, &blank, p->now, arena);
+        const Case c = {
+                .state = CASE_OPEN, .mode = MODE_LIVE, .owner = party_id(owner), .owner_is_group = owner.group != NULL
+        };
+        json_members(&p->q->json, J_TEXT("default_owner", page_name(p, c.owner)),
+                     J_BOOL("may_correct", access_decide(&p->principal, OPERATION_ACT, &c) != ACCESS_NONE));
+}
+
 /* Writes one complaint that the user has entered, with the customer's name as they typed it. If it joined an
  * existing case that the user may not read, is_passed_on makes the page hide that case's state and owner. */
 static int entered_complaint_write(const PageView *p, const ResponseRow *row, bool is_saved)
@@ -133,6 +148,7 @@ int new_case_page(const PageView *p)
                      J_TEXT("reader", p->reader->name),
                      J_BOOL("may_own", roster_has(&p->config->roster, p->reader->id, p->now)));
         territory_suggestions_write(p);
+        default_owner_write(p);
         int r = page_colleagues_write_and_count_present(p, p->reader->id, true);
         if (r < 0)
                 return r;

@@ -16,6 +16,7 @@ from harness.forms import Page
 from storage.test_restore import replace_database
 
 from web.test_api import System, token_of
+from web.test_journey import Browser
 
 TOKENS = {"crm": {"scope": "act"}, "reader": {"scope": "read"}, "dan": {"scope": "act", "person": "dan"}, "south": {"scope": "act", "territory": "DAN"}}
 INVALID = {"phone": "call the office", "email": "marta@", "severity": "urgent", "owner": "nobody", "territory": "Mars", "name": "x" * 101, "comment": " "}
@@ -220,3 +221,18 @@ def test_the_returned_customer_id_still_finds_the_case_after_a_survey_response(e
     for _ in range(2):
         again = shop.ctl(*entry, "--customer", returned, "--key", "second")["case"]
         assert (again["number"], again["customer"]) == (2, current)
+
+
+def test_the_form_says_who_gets_a_case_without_a_territory(env: Env) -> None:
+    company = Company(env).start()
+    for who, is_out_of_reach in (("ana", True), ("ines", False), ("cara", False)):
+        form = company.page(who, "new").text
+        assert "With Automatic, a new case goes to Cara Bell" in form and ("won't be able to open" in form) == is_out_of_reach
+    browser = Browser(env)
+    for owner, is_reachable in (("Automatic", False), ("Ana Lima", True)):
+        browser("open", company.page("ana", "new").url)
+        browser("fill", "Name", f"Customer of {owner}")
+        browser("fill", "What is the complaint?", "Late")
+        browser("select", "Owner", owner)
+        saved = browser("press", "Save")
+        assert ("Open the case" in saved, "Assigned to Cara Bell" in saved) == (is_reachable, not is_reachable)
