@@ -207,6 +207,11 @@ static void only_right_to_left_text_is_isolated(void **state)
                 { "\u05d0", "\u2068\u05d0\u2069" },
                 { "Hotel \u0645\u062d\u0645\u062f 5", "\u2068Hotel \u0645\u062d\u0645\u062f 5\u2069" },
                 { "\u0661\u0662", "\u2068\u0661\u0662\u2069" },
+                { "Call 07700 900123", "Call 07700 900123" },
+                { "\u05d0 07700 900123.", "\u2068\u05d0 \u206807700 900123\u2069.\u2069" },
+                { "\u05d0:+447700900123, (555) 010-0199", "\u2068\u05d0:\u2068+447700900123\u2069, \u2068(555) 010-0199\u2069\u2069" },
+                { "\u05d0 07700900123, 10 - 12", "\u2068\u05d0 07700900123, 10 - 12\u2069" },
+                { "\u05d0 a.example/2026-11-20 SO-1234-5678 555-0100x", "\u2068\u05d0 a.example/2026-11-20 SO-1234-5678 555-0100x\u2069" },
         };
         for (size_t i = 0; i < COUNT_OF(cases); i++)
                 assert_string_equal(arena_text(arena, grapheme_isolate(arena, text_from(cases[i].text))).data,

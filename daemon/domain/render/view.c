@@ -9,6 +9,7 @@
 #include "roster/person_label.h"
 #include "rules/message_kind.h"
 #include "templates.h"
+#include "text/bidi.h"
 #include "text/localize.h"
 #include "text/outside.h"
 #include "text/sink.h"
@@ -165,6 +166,17 @@ static Text message_description(Text name)
         return message_parse(name, &message) ? text_from(message_kind(message)->description) : name;
 }
 
+/* <bdo> also keeps groups of Arabic-Indic digits in order, which <bdi> does not. */
+static void written_html_put(Buffer *b, Text text)
+{
+        const bool reorders_numbers = bidi_has_right_to_left(text);
+        for (Text before, number; reorders_numbers && bidi_split_at_number(&text, &before, &number);) {
+                buffer_put(b, sink_html(b->arena, before));
+                buffer_putf(b, "<bdo dir=\"ltr\">" TEXT_F "</bdo>", TEXT_ARG(sink_html(b->arena, number)));
+        }
+        buffer_put(b, sink_html(b->arena, text));
+}
+
 /* Behind "+" stands a noun, behind "name=" and ">" a number, else the form is one. */
 static void value_put(const Rendering *v, const JsonValue *value, Text form)
 {
@@ -178,6 +190,8 @@ static void value_put(const Rendering *v, const JsonValue *value, Text form)
                 text = sink_url(b->arena, text);
         if (text_is(form, "plot"))
                 plot_put_html(b, value, v->language);
+        else if (v->is_html && text_is(form, "written"))
+                written_html_put(b, text);
         else if (v->is_html)
                 buffer_put(b, sink_html(b->arena, text));
         else if (form.len == 0)

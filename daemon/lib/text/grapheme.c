@@ -4,6 +4,7 @@
 #include <unigbrk.h>
 
 #include "base/buffer.h"
+#include "text/bidi.h"
 
 #define ELLIPSIS TEXT("\u2026")
 #define ISOLATE_BEGIN TEXT("\u2068")
@@ -272,24 +273,17 @@ Text grapheme_lines(Arena *arena, Text text, size_t characters)
         return kept;
 }
 
-static bool runs_right_to_left(ucs4_t c)
-{
-        if (c < 0x590)
-                return false;
-        int bidi_class = uc_bidi_class(c);
-        return bidi_class == UC_BIDI_R || bidi_class == UC_BIDI_AL || bidi_class == UC_BIDI_AN;
-}
-
 Text grapheme_isolate(Arena *arena, Text text)
 {
-        for (Text rest = text; rest.len > 0;) {
-                if (!runs_right_to_left(text_next(&rest).code))
-                        continue;
-                Buffer b = buffer_in(arena);
-                buffer_put(&b, ISOLATE_BEGIN);
-                buffer_put(&b, text);
-                buffer_put(&b, ISOLATE_END);
-                return buffer_text(&b);
+        if (!bidi_has_right_to_left(text))
+                return text;
+        Buffer b = buffer_in(arena);
+        buffer_put(&b, ISOLATE_BEGIN);
+        for (Text before, number; bidi_split_at_number(&text, &before, &number);) {
+                buffer_put(&b, before);
+                buffer_put(&b, arena_join(arena, ISOLATE_BEGIN, number, ISOLATE_END));
         }
-        return text;
+        buffer_put(&b, text);
+        buffer_put(&b, ISOLATE_END);
+        return buffer_text(&b);
 }

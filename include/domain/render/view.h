@@ -7,7 +7,8 @@
  *                         same in a column of at least 10; prose: a sentence of ours, with the people in it named;
  *                         description: of the kind of message with that name;
  *                         on pages only: url: percent-encoded; capital; date: "20 Nov 2026"; number: "12,345"; percent;
- *                         money: exact, but "€4.08m" from a million, with the value named "currency"; estimate: the same, rounded
+ *                         money: exact, but "€4.08m" from a million, with the value named "currency"; estimate: the same, rounded;
+ *                         written: what somebody wrote, as the content of <bdi> or an element with dir="auto" (see bidi.h)
  *     {?a} .. {;} .. {/}  the first part if a is something: not null, no, 0 or empty; else the second, if there is one
  *     {?a=x,y} {?a!=x}    if it is one of these words, or is not
  *     {?a=$b}             if it equals another value

@@ -27,5 +27,5 @@ typedef size_t (*GraphemeCost)(void *userdata, Text cluster);
 Text grapheme_fit(Arena *arena, Text text, size_t cost_max, GraphemeCost cost, void *userdata);
 
 /* Between U+2068 and U+2069 if anything in it runs from right to left, so that the sentence around it keeps its order.
- */
+ * A phone number in it is isolated too. */
 Text grapheme_isolate(Arena *arena, Text text);
