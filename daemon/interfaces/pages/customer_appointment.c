@@ -35,13 +35,16 @@ static CustomerAppointment appointment_replace(const CustomerHistory *h, const C
         return (CustomerAppointment){ was_ahead ? APPOINTMENT_CANCELLED : APPOINTMENT_PASSED, before->due_at };
 }
 
-static AppointmentState state_after_call(AppointmentState state, EventKind kind)
+/* Returns the state after an event that may record the appointment's result. */
+static AppointmentState state_after_call(const CustomerAppointment *a, const CaseEvent *e)
 {
-        if (state != APPOINTMENT_PASSED && state != APPOINTMENT_NOT_REACHED)
-                return state;
-        if (kind == EVENT_CONTACT)
+        const bool awaits_result =
+                a->state == APPOINTMENT_BOOKED || a->state == APPOINTMENT_PASSED || a->state == APPOINTMENT_NOT_REACHED;
+        if (!awaits_result || wall_before(case_event_done_at(e), a->at))
+                return a->state;
+        if (e->kind == EVENT_CONTACT)
                 return APPOINTMENT_CONTACTED;
-        return kind == EVENT_ATTEMPT ? APPOINTMENT_NOT_REACHED : state;
+        return e->kind == EVENT_ATTEMPT ? APPOINTMENT_NOT_REACHED : a->state;
 }
 
 static int32_t number_or_zero(const FollowUp *f)
@@ -63,7 +66,7 @@ CustomerAppointment customer_appointment_find(const Case *c, const CustomerHisto
                 if (number_or_zero(before) != number_or_zero(after))
                         found = appointment_replace(h, e, before, after);
                 if (!events_is_undone(h->events, i))
-                        found.state = state_after_call(found.state, e->kind);
+                        found.state = state_after_call(&found, e);
                 replayed = outcome.next;
         }
 
