@@ -30,7 +30,8 @@ int page_call_preference_write(const PageView *p, const Case *c, Arena *scratch)
         const EventRow *asked = request.timed ?: request.first;
         const Text later = request.latest == asked ? TEXT_NONE : request.latest->event.note;
         json_key(&p->q->json, "row_wish");
-        json_object(&p->q->json, J_TEXT("wanted", page_time(p, asked->event.due_at)),
+        json_object(&p->q->json,
+                    J_TEXT("wanted", page_time(p, request.is_time_answered ? WALL_NONE : asked->event.due_at)),
                     J_TEXT("text", grapheme_excerpt(scratch, asked->event.note, EXCERPT_CHARACTERS)),
                     J_TEXT("later", grapheme_excerpt(scratch, later, EXCERPT_CHARACTERS)));
         return 0;
