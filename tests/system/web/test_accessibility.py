@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import json
 
+import pytest
 from harness.chats import browsed
 from harness.company import REPS, Company, complaint, day
 from harness.core import Env
 from harness.forms import Page
 
+from web.test_conversation_changes import handed_over
 from web.test_conversation_pages import case_page, in_conversation
 
 
@@ -40,4 +42,11 @@ def test_the_conversation_is_accessible_to_staff_and_customers(env: Env) -> None
     Page(f"{links[1]}?unsubscribe", [])
     pages = [*(case_page(shop, customer=name).url for name in ("Marta", "Olga", "Tom")), *links[:2]]
     faults = browsed({"pages": pages})["faults"]
+    assert faults == {}, json.dumps(faults, indent=1)
+
+
+@pytest.mark.parametrize("language", ["de", "ar"])
+def test_a_case_with_a_hand_over_is_accessible(env: Env, language: str) -> None:
+    shop, url = handed_over(env, language)
+    faults = browsed({"pages": [url, case_page(shop, "ben").url, shop.page("ben").url, shop.page("ben", "new").url]})["faults"]
     assert faults == {}, json.dumps(faults, indent=1)

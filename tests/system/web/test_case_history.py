@@ -54,8 +54,8 @@ def test_undone_entries_are_marked_and_each_undo_names_its_own(env):
     browser.save("I reached them", "Close as lost")
     browser("press", "Undo")
     page = company.page("ana").follow("Marta")
-    assert entries(page)[2:6] == ["You contacted the customer. Undone", "You closed the case. Outcome: Customer lost. Undone",
-                                  "You undid this: You closed the case. Outcome: Customer lost.", "You undid this: You contacted the customer."]
+    assert entries(page)[2:6] == ["You contacted the customer. Undone", "You closed the case. Outcome: lost. Undone",
+                                  "You undid this: You closed the case. Outcome: lost.", "You undid this: You contacted the customer."]
     assert page.body.count("<s>") == 2
     assert "Ana Lima undid this: Ana Lima contacted the customer." in entries(company.page("joe", "cases").follow("Marta"))
 

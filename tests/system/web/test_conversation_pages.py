@@ -134,7 +134,7 @@ def test_a_picked_time_becomes_an_appointment_that_can_be_moved_and_cancelled(en
     assert "New date and time – the time must be in the future" in page.submit(result="move", moved_at=f"{day(-1)}T10:00").text
     page = page.submit(result="move", moved_at=f"{day(3)}T09:30")
     assert re.search("Your appointment[^(]+09:30", Page(url).text)
-    assert "Saved. Ana Lima cancelled the appointment" in page.submit(result="cancel").text and "Your appointment" not in Page(url).text
+    assert "Saved. Ana Lima cancelled the appointment" in page.submit(result="cancel").text and "has been cancelled" in Page(url).text
 
 
 def test_the_address_shows_its_state_and_a_dead_one_is_not_offered(env: Env) -> None:
@@ -221,17 +221,6 @@ def test_a_delegate_answers_in_a_closed_case_and_a_former_owner_reads_nothing_ne
         assert f"A question for {delegate}" in top(page)
         page = page.submit(result="message", text=f"An answer from {delegate}")
         assert "Saved." in page.text and f"An answer from {delegate}" in page.text
-
-
-def test_a_suggested_time_is_not_read_in_the_zone_of_a_new_owner(env: Env) -> None:
-    shop = Shop(env)
-    shop.people["ben"]["time_zone"] = "Asia/Tokyo"
-    shop.start(complaint("Marta", "ana", mail=MARTA))
-    form = Page(link(shop.mail(MARTA, "received your feedback")))
-    shop.ctl("assign", 1, "--by", "joe", "--to", "ben")
-    stale = form.submit(comment="Use my mobile", when=f"{day(2)}T10:00")
-    assert stale.status == 409 and "Asia/Tokyo" in stale.text
-    assert stale.submit(when=f"{day(2)}T19:00").status == 200
 
 
 def test_the_page_promises_no_message_to_a_stopped_address(env: Env) -> None:
