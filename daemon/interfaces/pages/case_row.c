@@ -1,6 +1,6 @@
 /* case_row.c - writes one case as a list row, for any page. */
-#include "call_request.h"
 #include "page_parts.h"
+#include "query/call_request.h"
 #include "text/grapheme.h"
 #include "values/account_name.h"
 

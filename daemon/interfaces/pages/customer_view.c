@@ -3,7 +3,7 @@
  * details. */
 #include "customer_view.h"
 
-#include "customer_appointment.h"
+#include "query/customer_appointment.h"
 #include "text/outside.h"
 
 typedef struct Writing {

@@ -1,10 +1,10 @@
 /* page_conversation.c - writes the conversation on the case page: unanswered messages, sent messages, the customer's
  * address, and a draft message. */
-#include "call_request.h"
 #include "cases/mark.h"
 #include "outbox/customer.h"
 #include "outbox/customer_zone.h"
 #include "page_parts.h"
+#include "query/call_request.h"
 #include "text/grapheme.h"
 #include "text/sink.h"
 

@@ -1,4 +1,4 @@
-#include "call_request.h"
+#include "query/call_request.h"
 
 #include "cases/actions.h"
 

@@ -1,4 +1,4 @@
-#include "customer_appointment.h"
+#include "query/customer_appointment.h"
 
 #include "case/delivery_key.h"
 
