@@ -111,6 +111,15 @@ static int32_t unanswered_write_get_first_sequence(const CasePage *page, const W
         return first;
 }
 
+/* Returns whether staff have marked this message as "not resolved", which the page then shows with its text. */
+static bool is_quoted_as_rejection(const CasePage *page, const CaseEvent *e)
+{
+        const CaseEvent *rejection = page_last_event(page, EVENT_REJECT);
+        if (page->c->customer_view != CUSTOMER_REJECTS || !rejection->is_mark)
+                return false;
+        return text_equal(rejection->note, text_trim(e->note));
+}
+
 /* Writes the messages that the customer sent for the coming call, oldest first. Those from `first_quoted` on are left
  * out, because they are shown as unanswered. */
 static void call_request_messages_write(const CasePage *page, const CallRequest *request, int32_t first_quoted)
@@ -129,7 +138,7 @@ static void call_request_messages_write(const CasePage *page, const CallRequest 
                 const bool has_time = wall_is_set(row->event.due_at);
                 if (first_quoted > 0 && row->sequence >= first_quoted)
                         break;
-                if (!has_time && !page_shows_note(page, &row->event))
+                if (!has_time && (!page_shows_note(page, &row->event) || is_quoted_as_rejection(page, &row->event)))
                         continue;
                 if (is_recent || has_time || row == request->first)
                         page_event_write(page, NULL, &row->event);
