@@ -96,7 +96,7 @@ def test_a_call_in_an_hour_needs_no_date(env):
     browser("unfold", LATER)
     browser("type", "Another time", "0101")     # a half-typed date does not block the buttons
     before = datetime.now(UTC)
-    assert "Saved. Call planned" in browser("press", "In an hour") and browser.clicks == 3
+    assert "Saved. You planned a call" in browser("press", "In an hour") and browser.clicks == 3
     assert before - timedelta(seconds=1) <= planned(company) - timedelta(hours=1) <= datetime.now(UTC)
 
 
@@ -113,7 +113,7 @@ def test_the_next_working_day_follows_the_reps_hours_and_absences(env, hours, st
         company.ctl("away", "ana", "--from", today + timedelta(days=1), "--until", today + timedelta(days=days_away))
         page = Page(page.url)
 
-    assert "Saved. Call planned" in page.submit(result="next-working-day").text
+    assert "Saved. You planned a call" in page.submit(result="next-working-day").text
     weekdays = {"Mo-Th": range(4), "We": [2], "Mo-Su": range(7)}[hours.split()[0]]
     later = (today + timedelta(days=ahead) for ahead in range(days_away + 1, 30))
     assert planned(company) == datetime.combine(next(each for each in later if each.weekday() in weekdays), start, zone)

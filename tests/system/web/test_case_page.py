@@ -25,9 +25,9 @@ def test_every_action_is_confirmed_and_can_be_undone(env: Env) -> None:
     company = Company(env).start(complaint("Maria", "ana"))
     page = company.page("ana").follow("Maria")
     for entered, confirmation in (
-            ({"result": "voicemail"}, "You left a message."), ({"result": "later", "when": soon()}, "Call planned"),
-            ({"result": "appointment", "appointment_at": soon()}, "Appointment"), ({"result": "note", "note": "x"}, "You added a note."),
-            ({"result": "refer", "refer_to": "dan", "refer_what": "refund", "refer_due": day(2)}, "Ana Lima assigned a task to Dan Roy"),
+            ({"result": "voicemail"}, "You left a message."), ({"result": "later", "when": soon()}, "You planned a call"),
+            ({"result": "appointment", "appointment_at": soon()}, "You booked an appointment"), ({"result": "note", "note": "x"}, "You added a note."),
+            ({"result": "refer", "refer_to": "dan", "refer_what": "refund", "refer_due": day(2)}, "You assigned a task to Dan Roy"),
             *(({"result": outcome}, "You closed the case.") for outcome in ("wrong-person", "declined", "duplicate", "not-a-complaint"))):
         saved = page.submit(**entered)
         assert f"Saved. {confirmation}" in saved.text, saved.text
@@ -246,7 +246,7 @@ def test_closing_is_honest_and_can_be_amended_by_owner_and_manager(env: Env, has
     dan.submit(("result", decline), (decline.replace("-", "-note-"), "Out of warranty"))
     assert "declined a commitment" in company.page("joe").follow("Team").text
     page = Page(f"{company.url}/c/{case_token(company, 'joe', 1)}").submit(result="amend", outcome="lost", cause="delivery")
-    assert "Joe Marsh updated the outcome: lost. Cause: delivery." in page.text
+    assert "You updated the outcome: lost. Cause: delivery." in page.text
     page.submit(result="amend", cause="")
     case = company.ctl("case", 1)["case"]
     assert (case["state"], case["outcome"], case["cause"]) == ("closed", "lost", None)

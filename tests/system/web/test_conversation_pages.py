@@ -134,7 +134,7 @@ def test_a_picked_time_becomes_an_appointment_that_can_be_moved_and_cancelled(en
     assert "New date and time – the time must be in the future" in page.submit(result="move", moved_at=f"{day(-1)}T10:00").text
     page = page.submit(result="move", moved_at=f"{day(3)}T09:30")
     assert re.search("Your appointment[^(]+09:30", Page(url).text)
-    assert "Saved. Ana Lima cancelled the appointment" in page.submit(result="cancel").text and "has been cancelled" in Page(url).text
+    assert "Saved. You cancelled the appointment" in page.submit(result="cancel").text and "has been cancelled" in Page(url).text
 
 
 def test_the_address_shows_its_state_and_a_dead_one_is_not_offered(env: Env) -> None:

@@ -475,7 +475,7 @@ def test_a_customer_writes_while_the_rep_is_away(env: Env) -> None:
     browser("open", link(shop.mail("ana@example.com", "The boiler is cold.")))
     browser.save(TRIED)
     assert browser.clicks == 2, "a voicemail takes two taps, also while a message waits"
-    assert "Saved. Appointment" in browser("press", "Confirm appointment")
+    assert "Saved. You booked an appointment" in browser("press", "Confirm appointment")
     confirmation = shop.mail(marta, "15:00 (UTC)")
     browser.save(REACHED, "Keep the case open")
     shop.ctl("away", "ana", "--until", day(7), "--delegate", "ben")

@@ -39,7 +39,7 @@ def test_a_rep_marks_what_she_has_read_and_can_undo_it(env):
 
     saved, again = (page.submit(result="mark-no") for _ in range(2))
     assert again.status == 200 and kinds(shop).count("reject") == 1 and not MARKS & offered(saved)
-    assert "Ana Lima recorded that the customer says the problem is not resolved" in saved.text.partition("Conversation and history")[2]
+    assert "You recorded that the customer says the problem is not resolved" in saved.text.partition("Conversation and history")[2]
     assert top(saved).count("leaks again") == 1 and Page(url).text.count("leaks again") == 1
     assert "leaks again" not in case_page(shop, "otto").text
     assert shop.mail("joe@example.com", "leaks again")["Subject"].startswith("Customer says not resolved: Marta")
