@@ -353,6 +353,7 @@ static void key_type_decides_what_the_bytes_leave_open(void **state UNUSED)
         assert_key("4711", "\"4711\"");
         assert_key("null", "null");
         assert_string_equal(decoded_key(TEXT("C-1")), "key: not JSON, but key_type is \"json\"");
+        assert_string_equal(decoded_key(TEXT("\"M\xfcller\"")), "key: not JSON, but key_type is \"json\"");
 
         format.key_type = KEY_TYPE_SCHEMA;
         assert_key("\0\0\0\0\1\x81\x81\1", "\"-8257\"");

@@ -66,12 +66,13 @@ Text extra_json(Text bytes, JsonLimits limits, Arena *arena)
         return string_json(is_plain_text(bytes) ? bytes : hex_text(bytes, arena), arena);
 }
 
-/* A bare number becomes a string, as it does without key_type. */
+/* A bare number becomes a string, as it does without key_type. Broken characters are not repaired, because different
+ * keys could then become one ID. */
 static Text json_key_parse(Text key, JsonLimits limits, Arena *arena)
 {
         const Text json = text_trim(json_unframed(key));
         const JsonValue *root;
-        if (json_read(arena, json, limits, &root) != JSON_FAULT_NONE)
+        if (!text_is_utf8(json) || json_read(arena, json, limits, &root) != JSON_FAULT_NONE)
                 return TEXT_NONE;
         const bool is_number = json.data[0] == '-' || char_is_digit(json.data[0]);
         return is_number ? string_json(json, arena) : json;
