@@ -1,6 +1,8 @@
 """The conversation with the customer stays whole when the owner, the appointment or the week changes."""
 
 import re
+import sqlite3
+from contextlib import closing
 from datetime import UTC, datetime, timedelta
 from zoneinfo import ZoneInfo
 
@@ -69,6 +71,16 @@ def test_the_customers_time_zone_outlasts_a_hand_over_and_the_reps_move(env, dat
     shop.ctl("appointment", 1, "--by", "ben", "--at", in_zone(3, "16:00", "Europe/Berlin"))
     assert re.search(r"16:00 \(Europe/Berlin\).*replaces[^(]+09:15 \(Europe/Berlin\)", " ".join(text(shop.mail(MARTA, "replaces")).split()))
     assert re.search(r"16:00 \(Europe/Berlin\).*replaces[^(]+09:15", Page(url).text)
+
+
+def test_a_first_message_without_a_stored_zone_had_that_of_its_owner(env):
+    shop, url = across_zones(env)
+    shop.ctl("assign", 1, "--by", "joe", "--to", "ben")
+    assert shop.daemon.stop() == 0
+    with closing(sqlite3.connect(shop.daemon.store)) as database, database:
+        database.execute("UPDATE customer_log SET zone = NULL")
+    shop.daemon.start()
+    assert "(Europe/Berlin)" in Page(url).text
 
 
 def test_a_form_that_was_opened_before_a_hand_over_means_the_same_time(env):
