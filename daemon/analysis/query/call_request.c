@@ -26,8 +26,11 @@ static bool settles_request(const EventRow *newest, int index)
 CallRequest call_request_find(const Case *c, const EventRow *newest, int count)
 {
         CallRequest request = { 0 };
+        if (!case_awaits_call(c))
+                return request;
+
         bool is_booked_later = false;
-        for (int i = 0; case_awaits_call(c) && i < count && !settles_request(newest, i); i++) {
+        for (int i = 0; i < count && !settles_request(newest, i); i++) {
                 const EventRow *row = &newest[i];
                 if (row->event.kind == EVENT_APPOINTMENT && !events_is_undone(newest, i))
                         is_booked_later = true;

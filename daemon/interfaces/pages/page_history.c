@@ -61,7 +61,9 @@ static Text event_team_channel(const CaseEvent *e)
 /* Returns the time of the upcoming appointment that this one replaced, or unset if the event moved none. */
 static WallTime appointment_moved_from(const CasePage *page, const CaseEvent *e)
 {
-        for (size_t i = 0; e->kind == EVENT_APPOINTMENT && i < e->follow_ups.count; i++) {
+        if (e->kind != EVENT_APPOINTMENT)
+                return WALL_NONE;
+        for (size_t i = 0; i < e->follow_ups.count; i++) {
                 const FollowUp *change = &e->follow_ups.items[i];
                 const CaseEvent *booking = page_event(page, change->number);
                 const bool ends_appointment = !wall_is_set(change->due_at) && booking->kind == EVENT_APPOINTMENT;

@@ -55,7 +55,8 @@ DeliveryKey delivery_key_plain(int64_t number);
  * occurrence, which is also how a grouped notification gets its number. */
 DeliveryKey delivery_key_unique(void);
 
-/* Returns the key of a sign-in link. All requests within one period of this length get the same key. */
+/* Returns the key of a sign-in link. Requests to replace the same `expired` link, or none, get the same key within one
+ * period of this length. */
 DeliveryKey delivery_key_of_sign_in_link(WallTime now, Span period, Text expired);
 
 /* Returns the key of a renewed team link. Links with the same `scope` get the same key. */
