@@ -15,7 +15,7 @@ typedef struct Chapter {
 /* What everybody needs comes first. The last chapter also takes the keys that none lists. */
 static const Chapter CHAPTERS[] = {
         { "Kafka", "kafka", "kafka = { brokers = \"kafka.example.com:9092\"; };\n" },
-        { "Sources and field mapping", "source",
+        { "Sources and field mapping", "source|lookups",
           "source = {\n"
           "  topic = \"survey-responses\";\n"
           "  fields = { id = \"response_id\"; customer = \"customer.id\";\n"
@@ -32,7 +32,7 @@ static const Chapter CHAPTERS[] = {
           "  smtp = \"smtp://mail.example.com:587\"; from = \"loop@example.com\"; };\n" },
         { "People, hours and absences",
           "operators|time_zone|hours|people|territories|groups|columns|date_order|holidays|closed|units|absences|"
-          "absences_every",
+          "absences_every|default_channels|encodings|cover_days_off|duty",
           "operators = [ \"joe\" ];\n"
           "time_zone = \"Europe/Berlin\";\n" },
         { "Web pages, API and webhooks", "web|company|outcomes|api|intake",
@@ -84,15 +84,30 @@ static void rows_print(const Chapter *chapter, RowPrint print)
                         row_print(o, print);
 }
 
-/* Text is the default type, also of a list's items, and is not named. Nor is a type that the default shows. */
+/* Text is the default type, also of a list's items, and is not named. Nor is a type that the default or the range shows. */
 static Text without_type(Text value, const char *type)
 {
         must(text_starts(value, text_from(type)));
         return text_from_offset(value, strlen(type));
 }
 
+/* Options that only refer to the same other place share a row. */
+static bool is_reference(const Option *o)
+{
+        return text_starts(text_from(o->sentence), TEXT("as in "));
+}
+
 static void markdown_row_print(const Option *o, Text value)
 {
+        if (is_reference(o)) {
+                const bool is_first = o == OPTIONS || strcmp(o[-1].sentence, o->sentence) != 0;
+                const bool is_last = o + 1 == OPTIONS + OPTION_COUNT || strcmp(o[1].sentence, o->sentence) != 0;
+                printf("%s`%s`", is_first ? "- " : ", ", o->path);
+                if (is_last)
+                        printf(": %s.\n", o->sentence);
+                return;
+        }
+
         const char *list = o->kind == OPTION_TEXTS ? "list" : "";
         if (o->kind == OPTION_TEXTS)
                 value = without_type(value, "list of strings");
@@ -100,6 +115,10 @@ static void markdown_row_print(const Option *o, Text value)
                 value = without_type(value, text_is(value, "string") ? "string" : "string; ");
         if (o->kind == OPTION_FLAG && o->fallback)
                 value = without_type(value, "boolean; ");
+        if (text_starts(value, TEXT("integer, ")))
+                value = without_type(value, "integer, ");
+        if (text_starts(value, TEXT("duration, ")))
+                value = without_type(value, "duration, ");
         printf("- `%s`: %s.", o->path, o->sentence);
         if (*list || value.len > 0)
                 printf(" *(%s%s)*", list, value.data);

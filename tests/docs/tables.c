@@ -1,12 +1,11 @@
 /* tables.c - prints the parts of the documentation that are tables in the code: what they show cannot be wrong
  * for long; and the journal's catalog.
  *
- *   tables views|states|metrics|problems|options|fields|columns|receivers|names|verbs|commands|acts|catalog|expand */
+ *   tables views|metrics|problems|options|fields|columns|names|verbs|commands|acts|catalog|expand */
 #include <stdio.h>
 
 #include "base/notice.h"
-#include "case/case.h"
-#include "channels/receiver.h"
+#include "config/option.h"
 #include "control/command_line.h"
 #include "control/help.h"
 #include "expand.h"
@@ -31,57 +30,6 @@ static void views_print(void)
                               strcmp(c.meaning, next.meaning) == 0;
                 if (!is_row_open)
                         printf(": %s\n", c.meaning);
-        }
-}
-
-/* The effect of an event, with the new state if it changes; empty if the event is refused. */
-static Text effect_text(CaseState state, EventKind kind, Arena *arena)
-{
-        CaseState next;
-        const char *effect = case_cell_text(state, kind, &next);
-        if (!effect || next == state || kind == EVENT_UNDO)
-                return text_from(effect ?: "");
-        return arena_textf(arena, "%s; now **%s**", effect, case_state_text(next));
-}
-
-static bool effects_equal(EventKind a, EventKind b, Arena *arena)
-{
-        for (CaseState state = CASE_OPEN; state < CASE_STATE_MAX; state++)
-                if (!text_equal(effect_text(state, a, arena), effect_text(state, b, arena)))
-                        return false;
-        return true;
-}
-
-/* Neighbouring states with the same effect share a row. */
-static void effects_print(const char *events, EventKind kind, Arena *arena)
-{
-        for (CaseState first = CASE_OPEN, end; first < CASE_STATE_MAX; first = end) {
-                const Text effect = effect_text(first, kind, arena);
-                Buffer states = buffer_in(arena);
-                for (end = first; end < CASE_STATE_MAX && text_equal(effect, effect_text(end, kind, arena)); end++)
-                        buffer_putf(&states, "%s%s", end > first ? ", " : "", case_state_text(end));
-                const bool is_any = first == CASE_OPEN && end == CASE_STATE_MAX;
-                if (effect.len > 0)
-                        printf("| %s | %s | %s |\n", events, is_any ? "any" : buffer_text(&states).data, effect.data);
-        }
-}
-
-/* Events with the same effects share their rows. CASE_NEW is left out: there is no case yet. */
-static void states_print(void)
-{
-        CLEANUP(arena_freep) Arena *arena = arena_new(64 * 1024);
-        bool is_printed[EVENT_KIND_MAX] = { 0 };
-        printf("| Event | State | Effect |\n|---|---|---|\n");
-        for (EventKind kind = 0; kind < EVENT_KIND_MAX; kind++) {
-                if (is_printed[kind])
-                        continue;
-                Buffer events = buffer_in(arena);
-                for (EventKind other = kind; other < EVENT_KIND_MAX; other++)
-                        if (effects_equal(kind, other, arena)) {
-                                buffer_putf(&events, "%s`%s`", other > kind ? ", " : "", event_kind_text(other));
-                                is_printed[other] = true;
-                        }
-                effects_print(buffer_text(&events).data, kind, arena);
         }
 }
 
@@ -204,23 +152,6 @@ static void problems_print(void)
         }
 }
 
-static void receivers_print(void)
-{
-        static const char *const UNITS[] = {
-                [UNIT_CHARACTER] = "characters", [UNIT_UTF16] = "UTF-16 units", [UNIT_BYTE] = "bytes"
-        };
-        printf("| Type | Format | Maximum title, text, footer | Success reply |\n|---|---|---|---|\n");
-        for (const ChannelDriver *const *driver = CHANNEL_DRIVERS; *driver; driver++) {
-                const Receiver *r = (*driver)->receiver;
-                if (!r)
-                        continue;
-                printf("| `%s` | %s | %zu, %zu, %zu %s | ", (*driver)->type, r->shows, r->limits.title, r->limits.text,
-                       r->limits.small, UNITS[r->limits.unit]);
-                printf(r->status ? "%d" : "2xx", r->status);
-                printf(!r->yes ? " |\n" : r->yes[0] == '{' ? ", JSON |\n" : ", \"%s\" |\n", r->yes);
-        }
-}
-
 /* Names that mean the same share a row. */
 static void names_print(void)
 {
@@ -240,13 +171,11 @@ int main(int argc, char **argv)
                 void (*write)(Buffer *b);
         } tables[] = {
                 { "views", views_print, NULL },
-                { "states", states_print, NULL },
                 { "metrics", NULL, metrics_write_table },
                 { "problems", problems_print, NULL },
                 { "options", options_print_markdown, NULL },
                 { "fields", fields_print, NULL },
                 { "columns", NULL, roster_write_columns },
-                { "receivers", receivers_print, NULL },
                 { "catalog", catalog_print, NULL },
                 { "verbs", verbs_print, NULL },
                 { "commands", NULL, commands_write },

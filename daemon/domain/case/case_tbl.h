@@ -5,7 +5,7 @@
 
 #include "text/phrase.h"
 
-/*        verb     function      in the documentation; no function: nothing is done */
+/*        verb     function      description; no function: nothing is done */
 #define CASE_VERBS(X)                                                                                          \
         X(START,   verb_start,   "start escalation")                                                           \
         X(JOIN,    verb_join,    "add the response")                                                           \

@@ -4,7 +4,6 @@
 
 static const Receiver RECEIVER = {
         .name = "Discord",
-        .shows = "an embed with fields",
         .body = "{ {{#mentions}}\"content\":\"{{mentions}}\",{{/mentions}}"
                 "\"allowed_mentions\":{\"parse\":[]{{#mentioned}},\"users\":[{{mentioned}}]{{/mentioned}}},"
                 "\"embeds\":[{\"title\":\"{{inert}}\""

@@ -4,7 +4,6 @@
 
 static const Receiver RECEIVER = {
         .name = "Google Chat",
-        .shows = "a line and a card",
         .body = "{\"text\":\"{{#mentions}}{{mentions}} {{/mentions}}{{inert}}\","
                 "\"fallbackText\":\"{{plain}}\",\"cardsV2\":[{"
                 "\"cardId\":\"{{id}}\",\"card\":{\"header\":{\"title\":\"{{plain}}\"},\"sections\":[{\"widgets\":["

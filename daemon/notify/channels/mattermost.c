@@ -3,7 +3,6 @@
 
 static const Receiver RECEIVER = {
         .name = "Mattermost",
-        .shows = "a line, and an attachment with fields",
         .body = "{\"text\":\"{{#mentions}}{{mentions}} {{/mentions}}{{inert}}\",{{#to}}\"channel\":\"{{to}}\",{{/to}}"
                 "\"attachments\":[{\"fallback\":\"{{plain}}\",\"text\":\"{{text}}"
                 "{{#link}}\\n\\n**[{{label}}]({{link}})**{{/link}}{{#replies}}\\n\\n{{replies}}{{/replies}}\""

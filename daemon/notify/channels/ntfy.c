@@ -3,7 +3,6 @@
 
 static const Receiver RECEIVER = {
         .name = "ntfy",
-        .shows = "a notification; its priority is the severity",
         .body = "{\"topic\":\"{{to}}\",\"title\":\"{{title}}\","
                 "\"message\":\"{{text}}{{#small}}{{#text}}\\n\\n{{/text}}{{small}}{{/small}}"
                 "{{^text}}{{^small}}{{title}}{{/small}}{{/text}}\","

@@ -3,7 +3,6 @@
 
 static const Receiver RECEIVER = {
         .name = "PagerDuty",
-        .shows = "an incident per case and per escalation; a contact or close resolves all",
         .body = "{\"routing_key\":\"{{token}}\",\"event_action\":\"{{action}}\",\"dedup_key\":\"{{key}}\","
                 "\"client\":\"closedloopd\",{{#link}}\"links\":[{\"href\":\"{{link}}\",\"text\":\"{{label}}\"}],{{/"
                 "link}}"

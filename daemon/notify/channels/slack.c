@@ -62,7 +62,6 @@ static const MentionRules MENTIONS = {
 
 static const Receiver INCOMING_WEBHOOK = {
         .name = "Slack",
-        .shows = "blocks of plain text, the comment as a quote, the facts as fields",
         BLOCK_KIT,
         .yes = "ok",
         .gone = "channel_is_archived|channel_not_found|invalid_token|no_active_hooks|no_service|no_service_id|no_team|"
@@ -84,7 +83,6 @@ const ChannelDriver SLACK_DRIVER = {
 
 static const Receiver APP = {
         .name = "Slack, as an app",
-        .shows = "the same in a direct message, with buttons; updated when the case changes",
         BLOCK_KIT,
         .button = "{\"type\":\"button\",\"text\":{\"type\":\"plain_text\",\"text\":\"{{label}}\"},"
                   "\"action_id\":\"{{link}}\"}",

@@ -8,7 +8,6 @@
 
 static const Receiver RECEIVER = {
         .name = "Microsoft Teams",
-        .shows = "an Adaptive Card 1.4 with a FactSet, for a workflow that posts cards",
         .body = "{\"type\":\"message\",\"summary\":\"{{plain}}\",{{#to}}\"recipient\":\"{{to}}\","
                 "{{/to}}\"attachments\":[{"
                 "\"contentType\":\"application/vnd.microsoft.card.adaptive\",\"contentUrl\":null,\"content\":{"

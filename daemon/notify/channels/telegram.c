@@ -4,7 +4,6 @@
 
 static const Receiver RECEIVER = {
         .name = "Telegram",
-        .shows = "a message in HTML style, without link previews",
         .body = "{\"chat_id\":\"{{to}}\",\"parse_mode\":\"HTML\","
                 "\"text\":\"{{#mentions}}{{mentions}} "
                 "{{/mentions}}<b>{{title}}</b>{{#text}}\\n\\n{{text}}{{/text}}{{#small}}\\n\\n<i>{{small}}</i>"

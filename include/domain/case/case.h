@@ -631,5 +631,5 @@ static inline bool case_takes_customer_view(const Case *c)
         return !text_is(c->outcome, outcome_text(OUTCOME_WRONG_PERSON));
 }
 
-/* The table, for the documentation: what the event does in that state, and which one follows. NULL: it is refused. */
+/* The table, for its test: what the event does in that state, and which one follows. NULL: it is refused. */
 const char *case_cell_text(CaseState state, EventKind kind, CaseState *ret_next);

@@ -62,7 +62,6 @@ typedef struct Receiver {
                 *refusals;     /* what it says of a refusal, with "|" between; only these words are repeated. After
                                       * those of `gone` the target is no more, whatever the status says */
         const char *levels[4]; /* by severity */
-        const char *shows;     /* for people: what it makes of a message */
 } Receiver;
 
 /* The members of a ChannelDriver that sends as this Receiver describes. */

@@ -285,13 +285,13 @@ def test_a_survey_is_added_and_a_release_is_rolled_back(env: Env):
     company.sh(save)        # as before a second upgrade
 
     topic = env.topic(company.kafka, suffix="renewal")
-    write_files, try_and_reload = blocks("Add a survey")
-    company.sh(write_files.replace("renewal-responses", topic))
+    company.kafka.produce(topic, [response(f"Earlier {score}", score) for score in range(11)])
+    company.sh(f"closedloopctl init /etc/closedloop --yes --add-source renewal --topic {topic}")
     company.sh("mv /etc/closedloop/rules.d/renewal.conf /root")
     assert 'no rule reads a score of source "renewal" (nps)' in company.sh("closedloopctl reload --plan")
     company.sh("mv /root/renewal.conf /etc/closedloop/rules.d")
-    said = company.sh(try_and_reload)
-    assert re.search("verdict +call", said) and "warning" not in said, said
+    said = company.sh("closedloopctl reload")
+    assert "warning" not in said, said
     company.kafka.produce(topic, [response("Omar", 2)])
     company.await_alert("Omar")
 

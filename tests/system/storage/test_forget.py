@@ -1,16 +1,14 @@
-"""A customer asks what is stored, and to be forgotten: markers are planted, and the bytes of all files are searched.
-docs/operations/security.md shows what forget says here; DOCS_WRITE=1 writes it anew."""
+"""A customer asks what is stored, and to be forgotten: markers are planted, and the bytes of all files are searched."""
 
 from __future__ import annotations
 
 import base64
 import json
-import os
 import re
 import subprocess
 from datetime import datetime, timedelta, timezone
 
-from harness.core import CTL, PEOPLE, ROOT, Daemon, Env, eventually, instant_text, raw_line
+from harness.core import CTL, PEOPLE, Daemon, Env, eventually, instant_text, raw_line
 from intake.test_kafka_acts import tell, unhappy_of
 from web.test_page import opened
 
@@ -18,6 +16,35 @@ TRACE = "0af7651916cd43dd8448eb211c80319c"
 HEADER = b"sent from her tablet"
 MARKERS = ["c-4711", "r-4711", "Marta", "leaks", "husband", "order-77", "her cellar", "call-19", "rattles", "birthday", TRACE,
            base64.b64encode(HEADER).decode()]
+RECEIPT = """
+Customer c-4711 was erased: 2026-12-30 00:37+00:00, requested by root.
+
+Erased here
+  cases         number 1: the customer's identity
+  responses     1: id, customer, name, comment, segment
+  notes         1
+  dead letters  number 1, number 3
+
+Kept here
+  statistics    scores, times, territory, owner, outcome
+  fields        submitted, territory, department, nps
+  a marker      to reject earlier responses with this ID if they are read again
+  mentions      in other cases' comments, notes and email senders; these were
+                not searched
+
+Copies to remove in other systems
+  Kafka         boiler-answers/0 offset 0, response r-4711
+  Kafka         boiler-answers/0 offset 2
+  Kafka         boiler-acts/0 offset 2
+  Kafka         boiler-answers: responses that were never stored here, and
+                earlier versions of edited ones; closedloopctl why --customer ID
+                --since TIME finds them
+  Kafka         boiler-events, key 01a2c461-49a3-81e9-8880-e45c7be34db0
+  Kafka         boiler-acts: actions on these cases
+  messages      1 to ana over mail
+  messages      1 to ana over hook-ana
+  backups       all existing ones; a restore on this machine repeats the erasure
+"""
 EXPORT = """
 Data stored about customer c-4711, 2026-12-25 02:30+00:00
 
@@ -54,17 +81,6 @@ def found(daemon: Daemon) -> list[str]:
     files = [path for path in daemon.store.parent.glob(daemon.store.name + "*") if path.is_file()]
     there = b"".join(path.read_bytes() for path in files)
     return [marker for marker in MARKERS if marker.encode() in there]
-
-
-def as_in_the_documentation(daemon: Daemon, command: str) -> None:
-    said = subprocess.run([CTL, "-s", daemon.socket, *command.split()], capture_output=True, text=True, check=True).stdout
-    page = ROOT / "docs/operations/security.md"
-    before, start, rest = page.read_text(encoding="utf-8").partition(f"$ closedloopctl {command}\n")
-    shown, end, after = rest.partition("```")
-    if os.environ.get("DOCS_WRITE"):
-        page.write_text(before + start + said + end + after, encoding="utf-8")
-        return
-    assert_same_output(said, shown)
 
 
 def assert_same_output(said: str, shown: str) -> None:
@@ -107,7 +123,7 @@ def test_a_customer_is_exported_and_forgotten_and_stays_so_when_kafka_is_read_ag
     assert found(daemon) == MARKERS
     figures = daemon.ctl("case", 1)["case"]
 
-    as_in_the_documentation(daemon, "forget --customer c-4711")
+    assert_same_output(subprocess.check_output([CTL, "-s", daemon.socket, "forget", "--customer", "c-4711"], text=True), RECEIPT)
     assert found(daemon) == []
     left = daemon.ctl("case", 1)["case"]
     assert {name for name in figures if figures[name] != left.get(name)} == {"customer", "customer_name", "cause", "sequence",
