@@ -19,7 +19,7 @@ from web.test_page import token
 
 from install.test_deployment import Pod, await_alert, servers
 
-PREVIOUS_RELEASE, PREVIOUS_SCHEMA = "f61a283a", 35
+PREVIOUS_RELEASE, PREVIOUS_SCHEMA = "6f6068fa", 37
 DATABASE = "/var/lib/closedloop/closedloop.db"
 LINK_KEY = "/etc/closedloop/credentials/link-key"
 OLD_KEY, NEW_KEY = "old-" * 10, "new-" * 10
@@ -111,8 +111,12 @@ class Server:
             return any(customer in subject for subject in self.subjects("joe"))
         eventually(advance, "the case is escalated to the manager", 300)
 
-    def get_started(self, installation: str) -> None:
-        steps = commands("start/getting-started.md", installation) + commands("start/getting-started.md", "Unattended setup")
+    def copy_previous_release(self) -> None:
+        checked(["git", "archive", "--prefix=old/", "-o", self.machine.file("/srv/old.tar"), PREVIOUS_RELEASE], cwd=ROOT)
+        self.sh("tar -xf old.tar")
+
+    def set_up(self, installation: list[str]) -> None:
+        steps = installation + commands("start/getting-started.md", "Unattended setup")
         assert len(steps) <= 5 and not re.search("[;&|]", "".join(steps)), steps
         history = answers(30)
         for response in history:
@@ -123,6 +127,9 @@ class Server:
                               "survey-responses": self.topic, "smtp://127.0.0.1:25": self.smtp, "0.0.0.0:8080": "127.0.0.1:0"}.items():
             script = script.replace(example, ours)
         self.sh(script)
+
+    def get_started(self, installation: str) -> None:
+        self.set_up(commands("start/getting-started.md", installation))
         self.complain("Marta")
         self.await_mail("ana", "Marta")
         self.await_escalation("Marta")
@@ -198,6 +205,34 @@ def test_a_clone_on_debian_13(env: Env):
     source_installation(env, RELEASES["13"])
 
 
+def test_the_previous_package_is_upgraded_and_rolled_back(env: Env):
+    server = Server(env, running_release())
+    server.copy_previous_release()
+    server.sh("apt-get -qq install make; make -C old deb; cp old/build/closedloopd_*.deb /root/closedloopd_OLD_VERSION.deb")
+    server.set_up(["apt install /root/closedloopd_OLD_VERSION.deb"])
+    for customer in "Marta", "Omar":
+        server.complain(customer)
+        server.await_mail("ana", customer)
+    server.sh("closedloopctl contact 2 --by ana --note 'Gets a new card'")
+    cases, version = server.ctl("cases"), server.sh("closedloopd --version")
+    save, go_back = re.findall(r"(?s)```sh\n(.*?)```", (ROOT / "docs/operations/common-tasks.md").read_text().split("# Roll back a release\n")[1])
+    server.sh(save)
+
+    server.copy_package()
+    server.sh("\n".join(commands("operations/upgrading.md", "Upgrading")))
+    assert server.sh("closedloopd --version") != version and server.machine.show("UnitFileState") == "enabled"
+    assert server.sh("stat -c '%a %G' /etc/closedloop/credentials").strip() == "2750 closedloop"
+    for old, new in zip(cases, server.ctl("cases"), strict=True):
+        assert old.items() <= new.items(), (old, new)
+    server.complain("Lena")
+    server.await_mail("ana", "Lena")
+    assert len(server.receivers.mails()) == 3, "the upgrade itself sends nothing"
+
+    server.sh(go_back)
+    assert server.sh("closedloopd --version") == version
+    assert "Gets a new card" in server.sh("closedloopctl case 2")
+
+
 def test_the_previous_release_upgrades_to_the_package(env: Env):
     server = Server(env, running_release())
     server.copy_package()
@@ -206,8 +241,8 @@ def test_the_previous_release_upgrades_to_the_package(env: Env):
     def working_keys() -> list[str]:
         return [key for key in (OLD_KEY, NEW_KEY) if Page(f"http://{web}/me/{token('ben', key=key)}").status == 200]
 
-    checked(["git", "archive", "--prefix=old/", "-o", server.machine.file("/srv/old.tar"), PREVIOUS_RELEASE], cwd=ROOT)
-    server.sh(f"""tar -xf old.tar; cd old; tests/deps build; make -j2 LTO= install
+    server.copy_previous_release()
+    server.sh(f"""cd old; tests/deps build; make -j2 LTO= install
         systemd-sysusers; systemd-tmpfiles --create closedloop.conf; systemctl daemon-reload; cd /etc/closedloop
         sed -i 's|127.0.0.1:9092|{server.kafka.bootstrap}|; s|mode = "shadow";||' closedloopd.conf
         sed -i 's|survey-responses|{server.topic}|; s|= "latest"|= "earliest"|' sources.d/relationship.conf
