@@ -4,10 +4,16 @@
 #include "case/substitute.h"
 #include "outbox/lists.h"
 #include "outbox/recipient.h"
+#include "outbox/replaced.h"
 
 enum {
         LOOKS_MAX = 256 /* of the clock: most say something */
 };
+
+typedef struct Said {
+        Delivery row;
+        bool is_in_summary;
+} Said;
 
 typedef struct Outlook {
         const Txn *tx;
@@ -15,30 +21,34 @@ typedef struct Outlook {
         Case c;
         AlertState alert;
         WallTime told_at; /* pending: when it is to arrive */
-        StepList said;
-        size_t capacity;
+        Said *said; /* in the order in which they leave */
+        size_t count, capacity;
         Arena *arena;
 } Outlook;
 
-/* In the order in which they go out: some wait for their reader's hours. */
-static void said_add(Outlook *o, const Delivery *d)
+/* Some messages wait for their reader's hours, and one that is still waiting may be replaced by this one. */
+static void said_add(Outlook *o, const Subject *s, Delivery d)
 {
-        o->said.items = arena_grow(o->arena, o->said.items, o->said.count, &o->capacity, sizeof(Step));
-        Step *s = &o->said.items[o->said.count++];
-        for (; s > o->said.items && s[-1].due_at.us > wall_later(d->due_at, o->scene.now).us; s--)
-                *s = s[-1];
-        *s = (Step){
-                .rung = delivery_is_of_step(d) ? (uint8_t)d->rung : RUNG_NONE,
-                .occurrence = d->occurrence,
-                .why = d->why,
-                .message = d->message,
-                .recipient = arena_text(o->arena, d->recipient),
-                .due_at = wall_later(d->due_at, o->scene.now),
-                .is_in_summary = daily_summary_list_kind(d, txn_recipient(o->tx, d), &o->c, o->scene.policy) == LIST_OF_SUMMARY,
-        };
-        if (is_owner_alert(s->message, s->why) && o->alert != ALERT_ACCEPTED) {
+        d.due_at = wall_later(d.due_at, o->scene.now);
+        size_t kept = 0;
+        for (size_t i = 0; i < o->count; i++) {
+                const bool is_waiting = !wall_before(o->said[i].row.due_at, d.due_at);
+                if (!is_waiting || !delivery_would_be_replaced(o->tx, s, &o->said[i].row, &d))
+                        o->said[kept++] = o->said[i];
+        }
+
+        o->said = arena_grow(o->arena, o->said, kept, &o->capacity, sizeof(Said));
+        o->count = kept + 1;
+        Said *place = &o->said[kept];
+        for (; place > o->said && wall_before(d.due_at, place[-1].row.due_at); place--)
+                *place = place[-1];
+        d.recipient = arena_text(o->arena, d.recipient);
+        const ListKind list = daily_summary_list_kind(&d, txn_recipient(o->tx, &d), &o->c, o->scene.policy);
+        *place = (Said){ d, list == LIST_OF_SUMMARY };
+
+        if (is_owner_alert(d.message, d.why) && o->alert != ALERT_ACCEPTED) {
                 o->alert = ALERT_ACCEPTED;
-                o->told_at = s->due_at;
+                o->told_at = d.due_at;
         }
 }
 
@@ -53,10 +63,10 @@ static void said_divert(Outlook *o, Delivery d)
         const Addressing decision = recipient_address(&then, &s, &d, at);
         d.due_at = decision.handling == HANDLING_WAIT ? absence_back_at(o->scene.absences, reader->id, at) : at;
         if (decision.handling == HANDLING_SEND || decision.handling == HANDLING_WAIT)
-                said_add(o, &d);
+                said_add(o, &s, d);
         for (size_t i = 0; i < decision.copy_count; i++) {
                 decision.copies[i].due_at = outbox_sending_time(&then, &s, &decision.copies[i]);
-                said_add(o, &decision.copies[i]);
+                said_add(o, &s, decision.copies[i]);
         }
 }
 
@@ -93,6 +103,24 @@ static WallTime next_look(const Outlook *o)
         return o->alert == ALERT_PENDING ? wall_earlier(next, o->told_at) : next;
 }
 
+static StepList steps_make(const Said *said, size_t count, Arena *arena)
+{
+        const StepList steps = { arena_array(arena, Step, count), count };
+        for (size_t i = 0; i < count; i++) {
+                const Delivery *d = &said[i].row;
+                steps.items[i] = (Step){
+                        .rung = delivery_is_of_step(d) ? (uint8_t)d->rung : RUNG_NONE,
+                        .occurrence = d->occurrence,
+                        .why = d->why,
+                        .message = d->message,
+                        .recipient = d->recipient,
+                        .due_at = d->due_at,
+                        .is_in_summary = said[i].is_in_summary,
+                };
+        }
+        return steps;
+}
+
 StepList forecast_make(const Txn *tx, const LadderScene *scene, const Case *c, AlertState alert, WallTime told_at, WallTime until,
                        size_t max, Arena *arena)
 {
@@ -101,7 +129,7 @@ StepList forecast_make(const Txn *tx, const LadderScene *scene, const Case *c, A
         if (alert == ALERT_PENDING)
                 o.told_at = wall_later(told_at, scene->now);
         WallTime owner_leaves_at = forecast_hand_over(scene, c);
-        for (int looks = 0; looks < LOOKS_MAX && o.said.count < max; looks++) {
+        for (int looks = 0; looks < LOOKS_MAX && o.count < max; looks++) {
                 WallTime at = next_look(&o);
                 if (at.us == WALL_NEVER.us || at.us > until.us || at.us >= owner_leaves_at.us)
                         break;
@@ -115,6 +143,5 @@ StepList forecast_make(const Txn *tx, const LadderScene *scene, const Case *c, A
                 for (size_t i = 0; i < outcome.tell_count; i++)
                         said_divert(&o, outcome.tells[i]);
         }
-        o.said.count = MIN_OF(o.said.count, max);
-        return o.said;
+        return steps_make(o.said, MIN_OF(o.count, max), arena);
 }

@@ -59,20 +59,26 @@ static bool later_message_arrives(const Txn *tx, const Case *c, const Delivery *
         return !recipient_drop_reason(tx, c, later);
 }
 
-static bool is_replacement(const Txn *tx, const Subject *s, const Delivery *row, const Delivery *other)
+static bool may_be_replaced(const Txn *tx, const Subject *s, const Delivery *row)
+{
+        return is_request_or_escalation(row) && txn_recipient(tx, row) && !is_line(tx, s, row);
+}
+
+static bool asks_again(const Txn *tx, const Subject *s, const Delivery *row, const Delivery *other)
 {
         if (other->sequence <= row->sequence || !text_equal(other->recipient, row->recipient))
                 return false;
-        if (!is_request_or_escalation(other) || !is_about_same_work(row, other))
-                return false;
-        return !is_line(tx, s, other) && later_message_arrives(tx, &s->c, row, other);
+        return is_request_or_escalation(other) && is_about_same_work(row, other) && !is_line(tx, s, other);
+}
+
+bool delivery_would_be_replaced(const Txn *tx, const Subject *s, const Delivery *row, const Delivery *later)
+{
+        return asks_again(tx, s, row, later) && may_be_replaced(tx, s, row);
 }
 
 int delivery_is_replaced_in_case(Txn *tx, const Subject *s, const Delivery *row)
 {
-        if (row->sequence >= s->c.sequence || !is_request_or_escalation(row))
-                return 0;
-        if (!txn_recipient(tx, row) || is_line(tx, s, row))
+        if (row->sequence >= s->c.sequence || !may_be_replaced(tx, s, row))
                 return 0;
 
         const DeliveryFilter filter = { .case_number = row->case_number, .limit = DELIVERIES_MAX };
@@ -81,7 +87,7 @@ int delivery_is_replaced_in_case(Txn *tx, const Subject *s, const Delivery *row)
         const int count = store_deliveries(tx->store, &filter, tx->arena, &others);
         bool is_replaced = false;
         for (int i = 0; i < count && !is_replaced; i++)
-                is_replaced = is_replacement(tx, s, row, &others[i]);
+                is_replaced = asks_again(tx, s, row, &others[i]) && later_message_arrives(tx, &s->c, row, &others[i]);
         arena_rewind(tx->arena, start);
         return count < 0 ? count : is_replaced;
 }

@@ -11,3 +11,5 @@
 int delivery_is_replaced(Txn *tx, const Delivery *row) MUST_CHECK;
 /* Does the same for a message whose case is loaded already. */
 int delivery_is_replaced_in_case(Txn *tx, const Subject *s, const Delivery *row) MUST_CHECK;
+/* For a forecast: returns whether `later` replaces `row` if both become due before `row` has left. */
+bool delivery_would_be_replaced(const Txn *tx, const Subject *s, const Delivery *row, const Delivery *later);
