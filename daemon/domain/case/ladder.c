@@ -735,6 +735,8 @@ static void step_replace(const LadderScene *scene, const Step *gone, StepList to
                 if (s.rung != gone->rung || s.message != gone->message || steps_have(list, s.rung, s.recipient) ||
                     list->count == STEPS_MAX)
                         continue;
+                if (s.why == RECIPIENT_OWNER && gone->why != RECIPIENT_OWNER) /* The owner has had this step. */
+                        continue;
                 s.occurrence = gone->occurrence;
                 s.again_at = WALL_NONE;
                 s.due_at = reader_time(scene, &s, gone->due_at);
