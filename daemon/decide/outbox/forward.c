@@ -137,7 +137,8 @@ int outbox_forward_failed(Txn *tx, const Delivery *row)
                 return count;
         for (int i = 0; i < count; i++) {
                 Delivery *line = &entries[i];
-                if (delivery_is_to_assignee(line) || daily_summary_section(line) >= SUMMARY_TOO_OLD)
+                const bool is_own_work = delivery_is_to_assignee(line) && !line->instead_of.data;
+                if (is_own_work || daily_summary_section(line) >= SUMMARY_TOO_OLD)
                         continue; /* The line goes into the next summary. */
                 line->detail = TEXT("its summary was rejected");
                 delivery_end(line, DELIVERY_FAILED, tx->now);

@@ -322,11 +322,14 @@ static void absence_assume(Staff *staff, Text person, Arena *arena)
         staff->absences = all;
 }
 
-/* Returns whether this message for a superior has failed on all the person's channels, although none of them is
- * disabled. */
+/* Returns whether this message for a superior or a substitute has failed on all the person's channels, although none
+ * of them is disabled. */
 static bool message_failed_on_all_channels(const Txn *tx, const Delivery *row, Text person)
 {
-        if (!row || row->case_number == 0 || delivery_is_to_assignee(row))
+        if (!row || row->case_number == 0)
+                return false;
+        const bool is_substitute = row->instead_of.data && !text_equal(person, row->instead_of);
+        if (delivery_is_to_assignee(row) && !is_substitute)
                 return false;
         if (row->state != DELIVERY_FAILED && !row->instead_of.data)
                 return false;

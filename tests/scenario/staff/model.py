@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 from .budget import Budget
 from .company import CATCH_ALL, DAY
 from .open_work import awaits_return
-from .roles import Roles
+from .roles import FORWARDING, Roles
 
 OPERATOR = "joe"  # who has summary access to every case
 
@@ -83,6 +83,8 @@ class Model:
         found = self.workers(case) | self.managers(case) | case.helpers | {CATCH_ALL, self.roles.last_rows[case.owner].director}
         for work in case.items().values():
             found |= self.workers(case, work)
+            if self.roles.is_rejected(who := self.assignee(case, work)):  # the work stays with whoever was sent it in their place
+                found |= self.roles.acting_for(who, since=FORWARDING)
             if text_kind == "task" and work.kind == "task":
                 found |= self.managers(case, work)
         further_up = self.roles.manager(self.roles.manager(case.owner) or CATCH_ALL)
