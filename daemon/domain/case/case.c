@@ -63,17 +63,23 @@ static WallTime ladder_due_at(const Case *c)
         return c->follow_ups.count > 0 ? c->ladder_at : c->due_at;
 }
 
-/* Who was never asked to call, because a silence has held their alert, need not hear that they need not. */
+bool case_is_unknown_to(const Case *c, Text reader)
+{
+        if (c->attempts > 0 || c->follow_ups.count > 0 || wall_is_set(c->first_contact_at)) /* they know of the case all the same */
+                return false;
+        for (size_t i = 0; wall_is_set(c->silenced_until) && i < c->steps.count; i++)
+                if (c->steps.items[i].message == MESSAGE_ALERT && text_equal(c->steps.items[i].recipient, reader))
+                        return true;
+        return false;
+}
+
+/* Who was never asked to call, because a silence has held their alert, need not hear that they need not. The notice to
+ * a former owner was decided from the whole history. */
 static bool is_needless(const Case *c, const Step *s)
 {
         bool is_relief = s->message == MESSAGE_CLAIMED || s->message == MESSAGE_CONTACTED ||
                          s->message == MESSAGE_CLOSED || s->message == MESSAGE_CHANGED;
-        if (c->attempts > 0 || c->follow_ups.count > 0 || wall_is_set(c->first_contact_at)) /* they know of the case all the same */
-                return false;
-        for (size_t i = 0; is_relief && wall_is_set(c->silenced_until) && i < c->steps.count; i++)
-                if (c->steps.items[i].message == MESSAGE_ALERT && text_equal(c->steps.items[i].recipient, s->recipient))
-                        return true;
-        return false;
+        return is_relief && s->occurrence != OCCURRENCE_FORMER_OWNER && case_is_unknown_to(c, s->recipient);
 }
 
 static void tells_of_event(CaseWork *w)

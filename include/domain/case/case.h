@@ -631,5 +631,8 @@ static inline bool case_takes_customer_view(const Case *c)
         return !text_is(c->outcome, outcome_text(OUTCOME_WRONG_PERSON));
 }
 
+/* Returns whether a silence has held the reader's alert, and the case shows no sign that anybody knows of it. */
+bool case_is_unknown_to(const Case *c, Text reader);
+
 /* The table, for its test: what the event does in that state, and which one follows. NULL: it is refused. */
 const char *case_cell_text(CaseState state, EventKind kind, CaseState *ret_next);

@@ -4,6 +4,7 @@
 #include "case/delivery_key.h"
 #include "outbox/outbox.h"
 #include "outbox/state.h"
+#include "store/events.h"
 #include "store/outbox.h"
 #include "transfer_parts.h"
 
@@ -32,8 +33,23 @@ static bool notice_make_lasting(const Txn *tx, const LadderScene *scene, const C
         return !is_paged_first(tx, p) || outbox_first_channel(tx, &probe);
 }
 
+/* If the events cannot be read, a needless notice is better than a missing one. */
+static bool knows_case(const Txn *tx, const Case *c, Text person)
+{
+        if (!case_is_unknown_to(c, person))
+                return true;
+        EventRow *acts;
+        const int count = store_acts(tx->store, c->number, PAGE_ALL, tx->arena, &acts);
+        for (int i = 0; i < count; i++)
+                if (text_equal(acts[i].event.by, person))
+                        return true;
+        return count < 0;
+}
+
 static bool notice_prepare(const Txn *tx, const LadderScene *scene, const Case *c, Step *notice)
 {
+        if (!knows_case(tx, c, notice->recipient))
+                return false;
         const Person *p = roster_person(&tx->config->roster, notice->recipient, tx->now);
         const bool is_at_work = !absence_at(session_absences(tx->session), p->id, tx->now);
         if (c->state == CASE_OPEN && (c->owner_is_group || (is_at_work && is_paged_first(tx, p))))
@@ -70,7 +86,9 @@ void usual_owner_notify(const Txn *tx, const Subject *s, CaseEvent *event)
         for (size_t i = 0; i < event->tells.count; i++)
                 if (event->tells.items[i].message == MESSAGE_CLAIMED)
                         notices = steps_without(notices, event->tells.items[i].recipient);
-        if (notices.count > 0 && notice_make_lasting(tx, &usual, &s->c, notices.items))
+        if (notices.count == 0 || !knows_case(tx, &s->c, notices.items[0].recipient))
+                return;
+        if (notice_make_lasting(tx, &usual, &s->c, notices.items))
                 steps_append(&event->tells, notices, tx->arena);
 }
 
