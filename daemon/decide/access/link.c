@@ -143,10 +143,14 @@ bool intended_recipient_is_unreachable(const Txn *tx, const Delivery *forwarded)
         const Person *intended = roster_person(&tx->config->roster, forwarded->instead_of, tx->now);
         if (!intended)
                 return false;
-        bool has_channel = false;
+
+        /* A message from before the addresses were disabled was forwarded for another reason, such as an absence. */
+        const WallTime sent_at = forwarded->state == DELIVERY_PENDING ? tx->now : forwarded->ended_at;
+        bool had_channel = false;
         for (size_t i = 0; i < intended->channel_count; i++)
-                has_channel |= !session_address_is_disabled(tx->session, intended->channels[i], intended->id);
-        if (!has_channel)
+                had_channel |= wall_before(
+                        sent_at, session_address_disabled_at(tx->session, intended->channels[i], intended->id));
+        if (!had_channel)
                 return true;
 
         MessageStates theirs;

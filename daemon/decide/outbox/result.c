@@ -237,7 +237,7 @@ static int address_disable_and_fail(Txn *tx, Delivery *row, bool has_ended)
         if (r < 0)
                 return r;
         cluster_invalidate(tx->writer->cluster, STALE_ADDRESSES);
-        session_address_disable(tx->session, row->channel, row->recipient);
+        session_address_disable(tx->session, row->channel, row->recipient, tx->now);
         return outbox_fail(tx, row, false, has_ended);
 }
 

@@ -248,22 +248,27 @@ void session_end_read(Session *session)
         store_rollback(session->store);
 }
 
-bool session_address_is_disabled(const Session *session, Text channel, Text recipient)
+WallTime session_address_disabled_at(const Session *session, Text channel, Text recipient)
 {
         for (size_t i = 0; i < session->disabled_count; i++)
                 if (text_equal(session->disabled[i].channel, channel) &&
                     text_equal(session->disabled[i].recipient, recipient))
-                        return true;
-        return false;
+                        return session->disabled[i].disabled_at;
+        return WALL_NEVER;
 }
 
-void session_address_disable(Session *session, Text channel, Text recipient)
+bool session_address_is_disabled(const Session *session, Text channel, Text recipient)
+{
+        return session_address_disabled_at(session, channel, recipient).us != WALL_NEVER.us;
+}
+
+void session_address_disable(Session *session, Text channel, Text recipient, WallTime now)
 {
         Arena *memory = session->disabled_memory;
         session->disabled = arena_grow(memory, session->disabled, session->disabled_count, &session->disabled_capacity,
                                        sizeof(LostAddress));
         session->disabled[session->disabled_count++] =
-                (LostAddress){ arena_text(memory, channel), arena_text(memory, recipient) };
+                (LostAddress){ arena_text(memory, channel), arena_text(memory, recipient), now };
 }
 
 const Policy *session_archived_policy(Session *session, Text name, int version)

@@ -79,7 +79,8 @@ AbsenceList session_absences(const Session *session);
 AddressChanges session_address_changes(const Session *session);
 ForgettingRow session_erasures(const Session *session);
 bool session_address_is_disabled(const Session *session, Text channel, Text recipient);
-void session_address_disable(Session *session, Text channel, Text recipient); /* Updates only the cache; store the change first. */
+WallTime session_address_disabled_at(const Session *session, Text channel, Text recipient); /* WALL_NEVER if it works */
+void session_address_disable(Session *session, Text channel, Text recipient, WallTime now); /* Updates only the cache; store the change first. */
 /* Returns this version of the policy, from the configuration or else from the archive; NULL if the archive lacks it. */
 const Policy *session_policy(Session *session, Text name, int version);
 const Policy *session_archived_policy(Session *session, Text name, int version);

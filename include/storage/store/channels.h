@@ -21,5 +21,6 @@ int store_address_lose(Store *store, Text channel, Text recipient, WallTime now,
 int store_addresses_try(Store *store, Text channel, Text recipient) MUST_CHECK;
 typedef struct LostAddress {
         Text channel, recipient;
+        WallTime disabled_at;
 } LostAddress;
 int store_addresses_lost(Store *store, Arena *arena, LostAddress **ret_rows) MUST_CHECK;

@@ -771,6 +771,7 @@ static const Column KAFKA_EVENT[] = {
 static const Column ADDRESS_LOST[] = {
         { OF(LostAddress, channel), OURS },
         { OF(LostAddress, recipient), OURS },
+        { OF(LostAddress, disabled_at) },
         { .name = "reason", OURS },
 };
 
