@@ -226,7 +226,7 @@ def test_the_previous_package_is_upgraded_and_rolled_back(env: Env):
         assert old.items() <= new.items(), (old, new)
     server.complain("Lena")
     server.await_mail("ana", "Lena")
-    assert len(server.receivers.mails()) == 3, "the upgrade itself sends nothing"
+    assert len(list(server.receivers.mails())) == 3, "the upgrade itself sends nothing"
 
     server.sh(go_back)
     assert server.sh("closedloopd --version") == version
