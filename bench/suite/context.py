@@ -141,6 +141,8 @@ class Running(Measured):
         files["people.csv"] = [person | {"channels": "hook"} for person in PEOPLE]
         files["sources.d/survey.conf"] = merged(files["sources.d/survey.conf"], {
             "source": {"timestamp_format": "epoch seconds", "fields": {"sent_us": {"at": "sent_us", "type": "text"}}}})
+        # No response has this field, and the notice to the operators would count as an alert.
+        del files["sources.d/survey.conf"]["source"]["fields"]["contact_me"]
         files["policies.d/one-day.conf"] = merged(files["policies.d/one-day.conf"], {"policy": policy})
         if main is not None:
             own = {"store.instance": folder.name, "store.folder": str(folder)} if main else {}
