@@ -108,15 +108,19 @@ def test_the_previous_table_stays_in_force_also_at_a_start(env: Env) -> None:
     exports.check()
 
 
-def test_a_start_skips_an_absence_file_of_which_it_has_no_copy(env: Env) -> None:
+def test_a_start_keeps_the_absences_of_a_file_of_which_it_has_no_copy(env: Env) -> None:
+    """As at the upgrade from 0.8.0, which read Windows-1252 and kept no copy. A name that is misread matches nobody."""
     exports = Exports(env)
-    company = exports.company.start()
-    company.main["absences"] = ["leave.csv", "new.csv", "new.ics"]
-    company.files |= {"new.csv": company.files["leave.csv"], "new.ics": CALENDAR.format("Jiří Dvořák", day(20).replace("-", ""))}
+    company = exports.company
+    company.people["ben"]["name"] = "Björn Müller"
+    company.start()
+    company.main["absences"] = ["new.csv", "new.ics"]
+    rows = [f"{name},{day(10)},{day(11)},Bad Dürkheim\n" for name in ("Jiří Dvořák", "Björn Müller")]
+    company.files |= {"new.csv": "person,from,until,note\n" + "".join(rows), "new.ics": CALENDAR.format("cara: Kur in Zürich", day(20).replace("-", ""))}
     exports.save("new.csv", "new.ics")
     status = exports.restart()
-    assert "absences_skipped" in status and "new.csv:2: " in status and "new.ics:4: " in status
-    exports.check()
+    assert "config_partly_rejected" in status and "new.csv:2: " in status and "new.ics:4: " in status
+    assert sorted(row["person"] for row in company.ctl("away")) == ["ben", "cara"]
 
 
 def test_init_converts_the_tables_and_declares_their_encoding(env: Env) -> None:

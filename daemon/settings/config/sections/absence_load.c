@@ -64,14 +64,6 @@ static bool content_decode(Loader *l, Text file, Text *content)
         return loader_decode(l, l->scratch, "absences", file, content);
 }
 
-static bool has_invalid_text(const Loader *l, Text file, Text content)
-{
-        CLEANUP(report_freep) Report *ignored = report_new();
-        Loader trial = *l;
-        trial.report = ignored;
-        return !content_decode(&trial, file, &content);
-}
-
 static void file_take(Loader *l, const Setting *item)
 {
         const Text file = item->text;
@@ -86,14 +78,11 @@ static void file_take(Loader *l, const Setting *item)
         else
                 r = loader_read(l, l->scratch, file, ICS_BYTES_MAX, &content);
 
-        const bool is_last_resort = l->lists != NULL; /* The start has failed with the files, and tries the copies. */
         if (r == -EFBIG && l->purpose.is_start)
                 file_skip_unread(l, file, file_error_text(l->scratch, r, ICS_BYTES_MAX));
         else if (r < 0)
                 setting_error(l, item, "absences: %s could not be read: %s", quoted(l, file),
                               file_error_text(l->scratch, r, ICS_BYTES_MAX));
-        else if (is_last_resort && has_invalid_text(l, file, content))
-                file_skip(l, file, "the text is not UTF-8; save the file as UTF-8, or set encodings.absences");
         else if (content_decode(l, file, &content))
                 (is_calendar(l, file) ? calendar_read : table_take)(l, file, content);
 }

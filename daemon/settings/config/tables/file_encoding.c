@@ -42,6 +42,11 @@ bool loader_decode(Loader *l, Arena *arena, const char *table, Text file, Text *
 {
         const Setting *name = table ? setting_get(setting_get(l->tree->main, "encodings"), table) : NULL;
         FileEncoding encoding = { .declared = declared_encoding(l, name) };
+        /* The start has reported the file, and now has no accepted copy. Without the file, everybody on leave would get
+         * cases, whereas a misread name only matches nobody. */
+        const bool is_last_resort = l->lists != NULL;
+        if (!encoding.declared && is_last_resort && text_is(text_from(table ?: ""), "absences"))
+                encoding.declared = "windows-1252";
         if (table)
                 encoding.example = arena_textf(l->scratch, "encodings = { %s = \"windows-1252\"; };", table).data;
         return file_decode(arena, file, encoding, content, l->report);
