@@ -80,7 +80,7 @@
           "Ask the programme manager to correct the rules or the scenario. closedloopctl test runs the tests.") \
         X(PART_KEPT, ERR, "0960029d4dab4cafa8644b1e8aae0cab", \
           "the configuration was partly rejected", \
-          "The daemon started with the last accepted version of the rejected part. No cases were reassigned.", \
+          "The daemon started with the last accepted version of the rejected part.", \
           "Fix the listed problems, then run closedloopctl reload.") \
         X(CONFIG_DIFFERS, WARNING, "988a52799beb439d98aeeeebd6beab62", \
           "local configuration differs from the cluster's", \
