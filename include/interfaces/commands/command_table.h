@@ -590,7 +590,7 @@
           ARG(FLAG, tables, .about = "only create or upgrade the schema") ARG_CONFIG("DIR") \
           ARG(TEXT, postgresql, "CONNECTION", .about = "the connection string; default: store.postgresql"), \
           "copy the data between SQLite and PostgreSQL. --from imports a SQLite file and --to exports one; stop all " \
-          "daemons first. --tables only creates or upgrades the schema, and works while daemons are running", .view = MIGRATE_STORE, \
+          "daemons first. --tables only creates or upgrades the schema", .view = MIGRATE_STORE, \
           .example = "--from /var/lib/closedloop/closedloop.db") \
         X(DOCTOR, "doctor", OPERATIONS, LOCAL, ADMINISTER, CLIENT, command_doctor, DoctorArgs, ARG_CONFIG("FILE"), \
           "check the installation, connections and logins. Works while the daemon is down; \"check\" is an alias", \
