@@ -7,7 +7,7 @@
 #include <cmocka.h>
 
 #include "classify/score_counter.h"
-#include "config/taxonomy.h"
+#include "config/topic_cache.h"
 #include "report/period.h"
 
 static const WallTime NOW = { INT64_C(1794913200000000) }; /* 2026-11-17 11:00 UTC */
@@ -139,6 +139,29 @@ static void starter_topics_match_words_not_their_parts(void **state UNUSED)
         }
 }
 
+/* More topics than one entry holds, and more comments than there are entries. */
+static void remembered_topics_equal_the_conditions(void **state UNUSED)
+{
+        CLEANUP(arena_freep) Arena *own = arena_new(1 << 16);
+        Category topics[20];
+        for (size_t i = 0; i < COUNT_OF(topics); i++)
+                topics[i].when = expr_builtin(own, arena_textf(own, "comment contains '%zu'", i), &config->fields);
+        Config with_topics = *config;
+        with_topics.reports.taxonomy =
+                &(Taxonomy){ topics, .topic_count = COUNT_OF(topics), .cache = topic_cache_new(own) };
+
+        for (int n = 0; n < 80000; n++) {
+                arena_reset(arena);
+                const Text comment = arena_textf(arena, "%d", n / 2),
+                           stored = arena_textf(arena, "{\"comment\":\"%s\"}", comment.data);
+                const JsonValue *fields;
+                assert_int_equal(json_read_in(arena, stored, &fields), JSON_FAULT_NONE);
+                const bool *matches = topics_match(&with_topics, stored, fields, arena);
+                for (size_t i = 0; i < COUNT_OF(topics); i++)
+                        assert_int_equal(matches[i], strstr(comment.data, arena_textf(arena, "%zu", i).data) != NULL);
+        }
+}
+
 static void starter_topics_have_distinct_labels_in_every_language(void **state UNUSED)
 {
         const Taxonomy *t = config->reports.taxonomy;
@@ -159,6 +182,7 @@ int main(void)
                 TEST(what_was_rolled_back_counts_when_it_is_read_again),
                 TEST(a_quarter_is_compared_with_the_one_before_across_new_year),
                 TEST(starter_topics_match_words_not_their_parts),
+                TEST(remembered_topics_equal_the_conditions),
                 TEST(starter_topics_have_distinct_labels_in_every_language),
         };
         return cmocka_run_group_tests(tests, NULL, NULL);

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 
 #include "base/beside.h"
-#include "config/taxonomy.h"
+#include "config/topic_cache.h"
 #include "text/mask.h"
 #include "text/search.h"
 #include "txn/contact_details.h"
@@ -320,22 +320,24 @@ static uint64_t searched_fields(const Config *config, const TextSearch *search)
 }
 
 /* Counts a comment for its topics, and returns whether the response passes the topic filter. */
-static bool topics_tally_and_match(SearchRun *run, int64_t response, const JsonValue *fields, bool is_current)
+static bool topics_tally_and_match(SearchRun *run, const ResponseFields *row, const JsonValue *fields, bool is_current)
 {
         const CaseQuery *query = run->query;
         const Config *config = query->config;
         const int64_t step = run->results.sample_step;
-        const bool is_counted = query->lists_comments && response_is_sampled(response, step);
-        if (!is_counted && !query->topic)
+        if (query->lists_comments && response_is_sampled(row->number, step)) {
+                const bool *matches = topics_match(config, row->fields, fields, run->scratch);
+                for (size_t i = 0; i < config->reports.taxonomy->topic_count; i++) {
+                        TopicTally *tally = &run->results.topics[i];
+                        if (matches[i])
+                                *(is_current ? &tally->current : &tally->previous) += step;
+                }
+        }
+        if (!query->topic)
                 return true;
         Response r = { 0 };
         response_read_fields(fields, &config->fields, run->scratch, &r);
-        for (size_t i = 0; is_counted && i < config->reports.taxonomy->topic_count; i++) {
-                TopicTally *tally = &run->results.topics[i];
-                if (expr_eval(config->reports.taxonomy->topics[i].when, &r, run->scratch) == TRUTH_TRUE)
-                        *(is_current ? &tally->current : &tally->previous) += step;
-        }
-        return !query->topic || expr_eval(query->topic, &r, run->scratch) == TRUTH_TRUE;
+        return expr_eval(query->topic, &r, run->scratch) == TRUTH_TRUE;
 }
 
 static int response_visit(const void *row, void *userdata)
@@ -359,7 +361,7 @@ static int response_visit(const void *row, void *userdata)
         if (query->search.data && !response_matches_search(run, hit, fields))
                 return 0;
         run->results.comments += is_current;
-        if ((period_applies_to_responses(query) && !topics_tally_and_match(run, key->number, fields, is_current)) ||
+        if ((period_applies_to_responses(query) && !topics_tally_and_match(run, key, fields, is_current)) ||
             !is_current)
                 return 0;
         hit->is_match = true;

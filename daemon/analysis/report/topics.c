@@ -1,4 +1,5 @@
 #include "report/topics.h"
+#include "config/topic_cache.h"
 #include "text/mask.h"
 
 #include <stdlib.h>
@@ -26,10 +27,11 @@ static int comment_tally_topics(const Fact *f, void *userdata)
         const Text comment = response_text(&r, FIELD_COMMENT);
         if (!comment.data || text_is(comment, WORDS_ERASED))
                 return 0;
+        const bool *matches = topics_match(scan->request->config, f->fields, fields, scan->scratch);
         bool is_matched = false;
         for (size_t i = 0; i < scan->ranking.count; i++) {
                 TopicCount *t = &scan->ranking.items[i];
-                if (expr_eval(t->topic->when, &r, scan->scratch) != TRUTH_TRUE)
+                if (!matches[i])
                         continue;
                 is_matched = true;
                 t->count += !is_previous;

@@ -13,9 +13,12 @@ typedef struct Category {
         Text when_text;
 } Category;
 
+typedef struct TopicCache TopicCache;
+
 typedef struct Taxonomy {
         Category *topics, *causes; /* `causes` has only the causes that have labels. */
         size_t topic_count, cause_count;
+        TopicCache *cache;
         const NamedModel *cause_model; /* The model that suggests causes; may be NULL. */
 } Taxonomy;
 

@@ -1,6 +1,7 @@
 #include "config/taxonomy.h"
 
 #include "config/loader.h"
+#include "config/topic_cache.h"
 #include "text/fold.h"
 
 /* Builds a condition that matches keywords in the comment. `latin` covers the five languages in Latin script, and
@@ -311,6 +312,7 @@ void load_taxonomy(Loader *l)
 {
         Taxonomy *t = arena_new_of(l->arena, Taxonomy);
         topics_read(l, t);
+        t->cache = topic_cache_new(l->arena);
         cause_labels_read(l, t);
         l->config->reports.taxonomy = t;
         cause_model_read(l, t);
