@@ -182,9 +182,9 @@ WorkList case_work(const Case *c, const Staff *staff, Arena *arena)
 
 const Work *work_find(WorkList list, WorkKind kind)
 {
-        for (size_t i = 0; i < list.count; i++)
-                if (list.items[i].kind == kind)
-                        return &list.items[i];
+        for (const Work *work = list.items; work < list.items + list.count; work++)
+                if (work->kind == kind)
+                        return work;
         return NULL;
 }
 
