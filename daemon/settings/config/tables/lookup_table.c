@@ -71,8 +71,10 @@ static const char *field_read(const CellReader *reader, const LookupField *field
         for (size_t i = 0; i < field->column_count; i++) {
                 const size_t column = field->columns[i];
                 Value part;
-                fault = cell_read(reader, &field->place, reader->lookup->headings[column], cells[column], &part)
-                                ?: fault;
+                const char *cell_fault =
+                        cell_read(reader, &field->place, reader->lookup->headings[column], cells[column], &part);
+                if (cell_fault)
+                        fault = cell_fault;
                 if (part.type == VALUE_UNKNOWN)
                         continue;
                 if (ret->type == VALUE_TEXT)

@@ -166,7 +166,7 @@ static bool column_flag_apply(Request *q, InitAnswers *a, Text flag)
 static bool question_applies(const InitAnswers *a, const ListQuestion *question)
 {
         const InitTable *table = &a->tables[question->list];
-        const CsvColumn *column = &roster_layout(question->list).columns[question->column];
+        const CsvColumn *column = roster_layout(question->list).columns + question->column;
         if (table->profile.count == 0 || init_list_has_column(a, question->list, question->column))
                 return false;
         const bool is_declined = setting_get(list_mapping(a, question->list), column->name) != NULL;
@@ -177,7 +177,7 @@ static bool question_applies(const InitAnswers *a, const ListQuestion *question)
 
 static bool column_ask(InitPrompt *p, InitAnswers *a, const ListQuestion *question, ColumnGuess guess)
 {
-        const CsvColumn *column = &roster_layout(question->list).columns[question->column];
+        const CsvColumn *column = roster_layout(question->list).columns + question->column;
         const ColumnQuestion asked = { column->name, question->content, column->is_required, .takes_several = true };
         InitTable *table = &a->tables[question->list];
         ColumnChoice choice;
