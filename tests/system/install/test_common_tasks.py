@@ -286,7 +286,7 @@ def test_a_survey_is_added_and_a_release_is_rolled_back(env: Env):
 
     topic = env.topic(company.kafka, suffix="renewal")
     company.kafka.produce(topic, [response(f"Earlier {score}", score) for score in range(11)])
-    company.sh(f"closedloopctl init /etc/closedloop --yes --add-source renewal --topic {topic}")
+    company.sh(f"closedloopctl init /etc/closedloop --yes --add-source renewal --topic {topic} --score score")
     company.sh("mv /etc/closedloop/rules.d/renewal.conf /root")
     assert 'no rule reads a score of source "renewal" (nps)' in company.sh("closedloopctl reload --plan")
     company.sh("mv /root/renewal.conf /etc/closedloop/rules.d")
