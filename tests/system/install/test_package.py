@@ -272,7 +272,7 @@ def test_the_previous_release_upgrades_to_the_package(env: Env):
     server.await_mail("ben", "Lena")
     assert len(server.subjects("ben")) == 3, "no alert is repeated"
 
-    assert server.sh(f"stat -c '%a %U:%G' {LINK_KEY}").strip() == "400 root:root"
+    assert server.sh(f"stat -c '%a %U:%G' {LINK_KEY}").strip() == "400 root:closedloop"
     assert working_keys() == [OLD_KEY] and server.ctl("reload")["restart_needed"] == []
     server.sh(re.search(r"`(sudo sh -c .*chgrp.*?)`", (ROOT / "docs/CHANGELOG.md").read_text(encoding="utf-8"))[1])
     server.sh(f"echo {NEW_KEY} >{LINK_KEY}")
