@@ -139,10 +139,9 @@ class Running(Measured):
         files["closedloopd.conf"] |= {"compatibility": "0.6", "cover_days_off": True}       # gives 0.8.0, as the reference, the same defaults
         files["channels.d/hooks.conf"] = {"channels": (hook,)}
         files["people.csv"] = [person | {"channels": "hook"} for person in PEOPLE]
+        # No response has contact_me, and the notice of that to the operators would count as an alert.
         files["sources.d/survey.conf"] = merged(files["sources.d/survey.conf"], {
-            "source": {"timestamp_format": "epoch seconds", "fields": {"sent_us": {"at": "sent_us", "type": "text"}}}})
-        # No response has this field, and the notice to the operators would count as an alert.
-        del files["sources.d/survey.conf"]["source"]["fields"]["contact_me"]
+            "source": {"timestamp_format": "epoch seconds", "fields": {"sent_us": {"at": "sent_us", "type": "text"}, "contact_me": None}}})
         files["policies.d/one-day.conf"] = merged(files["policies.d/one-day.conf"], {"policy": policy})
         if main is not None:
             own = {"store.instance": folder.name, "store.folder": str(folder)} if main else {}
