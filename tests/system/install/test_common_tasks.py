@@ -290,8 +290,8 @@ def test_a_survey_is_added_and_a_release_is_rolled_back(env: Env):
     company.sh("mv /etc/closedloop/rules.d/renewal.conf /root")
     assert 'no rule reads a score of source "renewal" (nps)' in company.sh("closedloopctl reload --plan")
     company.sh("mv /root/renewal.conf /etc/closedloop/rules.d")
-    said = company.sh("closedloopctl reload")
-    assert "warning" not in said, said
+    said = company.sh("closedloopctl map test -c /etc/closedloop renewal -; closedloopctl reload", json.dumps(response("Omar", 2)))
+    assert re.search("verdict +call", said) and "warning" not in said, said
     company.kafka.produce(topic, [response("Omar", 2)])
     company.await_alert("Omar")
 

@@ -17,6 +17,7 @@ from harness.forms import Page
 from harness.machine import CACHE, RELEASES, UBUNTU, UNIT, Bare, Machine, Unavailable, apt_configure, checked, running_release
 from web.test_page import token
 
+from install.test_common_tasks import blocks
 from install.test_deployment import Pod, await_alert, servers
 
 PREVIOUS_RELEASE, PREVIOUS_SCHEMA = "6f6068fa", 37
@@ -215,7 +216,7 @@ def test_the_previous_package_is_upgraded_and_rolled_back(env: Env):
         server.await_mail("ana", customer)
     server.sh("closedloopctl contact 2 --by ana --note 'Gets a new card'")
     cases, version = server.ctl("cases"), server.sh("closedloopd --version")
-    save, go_back = re.findall(r"(?s)```sh\n(.*?)```", (ROOT / "docs/operations/common-tasks.md").read_text().split("# Roll back a release\n")[1])
+    save, go_back = blocks("Roll back a release")
     server.sh(save)
 
     server.copy_package()
