@@ -1,6 +1,7 @@
 #include "direct_notice.h"
 
 #include "base/clock.h"
+#include "case/delivery_key.h"
 #include "config/operators.h"
 #include "roster/person_label.h"
 #include "store/id.h"
@@ -57,6 +58,7 @@ void direct_notice_send(Notifier *notifier, const Config *config, TextList opera
                                  .recipient = reader->id,
                                  .why = RECIPIENT_PERSON,
                                  .message = MESSAGE_OPERATOR,
+                                 .key = delivery_key_plain(0),
                                  .note = person_labels_insert(&config->roster, arena_join(memory, text, ending),
                                                               memory),
                                  .due_at = now };

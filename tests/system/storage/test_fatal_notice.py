@@ -47,6 +47,7 @@ class Site:
 
 def stop_notices(receivers):
     bodies = [json.loads(record["body"]) for record in receivers.records("http", "/hook/joe") if record["answer"] == 200]
+    assert not [body for body in bodies if body["type"] == "operator" and "rung" in body["data"]]
     texts = [json.dumps(body["data"]) for body in bodies if body["type"] == "operator"]
     return [text for text in texts if "closedloopd has stopped" in text]
 
