@@ -904,6 +904,7 @@ static void message_put(Values *v)
         _Static_assert(WORDING_OF_SUMMARY - WORDING_OF_ALERTS == LIST_KIND_MAX - 1, "a name for each kind");
         if (facts->message == MESSAGE_LIST)
                 v->texts[WORDING_OF_ALERTS + (int)facts->list_kind] = TEXT("yes");
+        flag_put(v, WORDING_OTHER_WORK, facts->list_kind == LIST_OF_ALERTS && facts->has_other_work);
         if (facts->review > 0 && !facts->link.data && id_is_plain(facts->reader_id))
                 v->texts[WORDING_REVIEW_COMMAND] = arena_textf(v->arena, "closedloopctl review open %lld --by " TEXT_F,
                                                                (long long)facts->review, TEXT_ARG(facts->reader_id));

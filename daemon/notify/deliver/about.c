@@ -423,6 +423,7 @@ static FactTable lines_put(const Delivery *d, Facts *facts, Arena *arena)
         for (size_t i = 0; i < list->shown_count; i++) {
                 entries[i] = facts_of(list->shown[i], facts->now, arena);
                 is_one_cover &= text_equal(entries[i].cover, entries[0].cover);
+                facts->has_other_work |= !message_has(list->shown[i]->message, KIND_ASKS_FOR_CALL);
         }
         facts->cover = is_one_cover ? entries[0].cover : TEXT_NONE;
         for (size_t i = 0; i < list->shown_count; i++) {

@@ -107,6 +107,7 @@ typedef struct Facts {
         int64_t list_number; /* for the command that shows the whole list; 0: the readers cannot run it */
         Text lines;         /* its first entries, each by wording_line() */
         int64_t more;       /* how many others it has */
+        bool has_other_work; /* one of the first entries asks for something other than a call */
         const FollowUp *follow_up; /* that the message asks about; NULL: none */
         WallTime appointment, former_appointment; /* see AboutCustomer */
         Text keeper_name;          /* whose that is */

@@ -69,6 +69,7 @@
         X(OF_COMMITMENTS, "of_commitments", "set in a manager's daily list of overdue commitments")     \
         X(OF_REVIEWS, "of_reviews", "set in the daily list of responses to review")                     \
         X(OF_SUMMARY, "of_summary", "set in the daily summary")                                         \
+        X(OTHER_WORK, "other_work", "set in a list of alerts that also shows handed-over work")         \
         X(IN_FULL, "in_full", "body only: what had to be shortened in the title, in full")              \
         X(TO_OWNER, "to_owner", "set if the recipient is the owner or stands in for them")              \
         X(TO_GROUP, "to_group", "set if the case belongs to a group, so that somebody has to claim it") \
