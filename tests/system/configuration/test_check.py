@@ -6,10 +6,13 @@ import os
 import shutil
 import re
 import subprocess
+from datetime import UTC, datetime
 
 from harness.core import CTL, DAEMON, ROOT, Env
+from mocks.fault_time import Faults
 
 BAD = ROOT / "tests" / "conf-bad"
+NOW = datetime(2026, 11, 20, 8, tzinfo=UTC)     # as in test_conf_bad.c: what is wrong with a rota depends on the date
 
 
 def configuration(env: Env, name: str):
@@ -22,19 +25,22 @@ def configuration(env: Env, name: str):
     return folder / "closedloopd.conf"
 
 
-def checked(env: Env, name: str, *options: str) -> subprocess.CompletedProcess:
+def checked(env: Env, name: str, *options: str, **environment: str) -> subprocess.CompletedProcess:
+    environment |= {"CLOSEDLOOP_TEST_EMPTY": "", "CREDENTIALS_DIRECTORY": str(env.folder / name / "credentials")}
     return subprocess.run([str(DAEMON), *options, "-c", str(configuration(env, name))], capture_output=True, text=True,
-                          timeout=30, check=False, env=os.environ | {"CLOSEDLOOP_TEST_EMPTY": "", "CREDENTIALS_DIRECTORY": str(env.folder / name / "credentials")})
+                          timeout=30, check=False, env=os.environ | environment)
 
 
 def test_the_program_says_all_that_is_wrong_and_nothing_else(env: Env):
+    clock = Faults(env.folder)
+    clock.run_to(NOW)
     seen = 0
     for folder in sorted(BAD.iterdir()):
         # Those that need more than files laid over others are played by the unit test.
         if not (folder / "expect").is_file() or any((folder / name).exists() for name in ("remove", "setup", "before", "no-memory")):
             continue
         wanted = re.sub(r"(?m)^in status: .*\n", "", (folder / "expect").read_text(encoding="utf-8"))     # -t shows no status
-        said = checked(env, folder.name, "-t")
+        said = checked(env, folder.name, "-t", **clock.environment)
         # Only -t warns of channels and tables that are of no use, as some in the base configuration are.
         loading = re.split(r"(?m)^.*: warning: (?:.*people cannot record|no route|channel \S+ is not used)", said.stderr)[0]
         loading = loading.replace(str(env.folder / folder.name), "DIR")
