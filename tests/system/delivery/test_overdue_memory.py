@@ -69,7 +69,7 @@ class Company:
             self.clock.run_to(self.now)
             return False
 
-        eventually(is_empty, "the outbox is empty")
+        eventually(is_empty, "the outbox is empty", 300)      # the long outage leaves about 80,000 list entries
 
     def summaries(self) -> int:
         """Counts the manager's summaries that name all cases as overdue."""
