@@ -66,7 +66,7 @@ def test_a_store_that_hangs_and_a_crowd_at_the_page_hold_up_no_alert(env: Env) -
             assert daemon.get("/healthz")[0] == 200 and daemon.get("/metrics")[0] == 200
             for said in map(said_to, waiting):
                 assert " 503 " in said and "Retry-After: " in said, said
-        assert "Maria Silva" in eventually(lambda: Phone(ana.url).ask(), "the page is there again", 20).text
+        eventually(lambda: "Maria Silva" in Phone(ana.url).ask().text, "the page is there again", 20)
         assert len(crowd) == 300
     env.fault("Page: the store hangs, and a crowd opens connections", "people are told to try again; alerts, metrics and health "
               "go on", 20, 20, "nothing")
