@@ -91,9 +91,21 @@ static bool role_towards_work(const SummaryDraft *draft, const Work *work, Reade
 
 /* ---- the search -------------------------------------------------------------------------------------------------- */
 
+/* A reader who is away still gets a summary of the entries that nobody else can take. Returns whether this work is in
+ * the summary of their substitute instead. */
+static bool substitute_gets_line(const SummaryDraft *draft, const Work *work, ReaderRole role)
+{
+        Txn *tx = draft->tx;
+        const Text reader = draft->list->recipient;
+        if (recipient_cover_reason(tx, reader, tx->now) != COVER_AWAY)
+                return false;
+        const Text excluded = role.why == RECIPIENT_OWNER ? TEXT_NONE : party_id(work->assignee);
+        return party_is_somebody(recipient_substitute(tx, NULL, reader, excluded, tx->now));
+}
+
 static void work_add(SummaryDraft *draft, const Case *c, const Work *work, ReaderRole role)
 {
-        if (!work_omission_reason(draft, c, work))
+        if (!work_omission_reason(draft, c, work) && !substitute_gets_line(draft, work, role))
                 draft_add(draft, line_of_work(c, work, role));
 }
 
