@@ -217,7 +217,7 @@ void trace_message(World *w, const Delivery *d)
                      J_TEXT("title", wording.title), J_TEXT("body", layout_plain(arena, wording.body)));
         Text reader = d->recipient;
         queues_write(w, (TextList){ &reader, 1 }, arena, &q.json);
-        if (d->about->list && q.principal.is_manager)
+        if (d->about->list && q.principal.is_manager && !text_is_empty(w->stage.config->web.key.value))
                 team_write(w, &q);
         json_close(&q.json, '}');
         printf(TEXT_F "\n", TEXT_ARG(buffer_text(&q.data)));
