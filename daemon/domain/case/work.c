@@ -29,7 +29,7 @@ bool follow_up_is_open(const Case *c, const FollowUp *f)
 
 static WallTime work_starts_at(const Case *c, const Work *work)
 {
-        if (work_is_timed_call(work))
+        if (work->follow_up && work_is_timed_call(work))
                 return work->follow_up->due_at;
         if (!work_rules(work->kind)->is_owners)
                 return WALL_NONE;

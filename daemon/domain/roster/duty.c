@@ -63,9 +63,10 @@ const Person *rota_entry_person(const RotaEntry *entry, const Staff *staff)
         return person && person->channel_count > 0 ? person : NULL;
 }
 
-static IntervalList rota_shift(const DutyPlan *plan, size_t first, const Staff *staff, ShiftDraft shift)
+/* Returns the shift that begins with the person's entry `first`. */
+static IntervalList rota_shift(const DutyPlan *plan, size_t first, const Person *person, const Staff *staff,
+                               ShiftDraft shift)
 {
-        const Person *person = rota_entry_person(&plan->entries[first], staff);
         for (size_t i = first; i < plan->entry_count; i++) {
                 const RotaEntry *entry = &plan->entries[i];
                 const WallTime last_end = shift.count > 0 ? shift.items[shift.count - 1].until : shift.until;
@@ -95,7 +96,7 @@ static OnDutyList rota_find(const DutyPlan *plan, const Staff *staff, ShiftDraft
                 if (!person || list_has(list, person))
                         continue;
                 empty.items = arena_array(arena, Interval, empty.max);
-                const IntervalList shift = rota_shift(plan, i, staff, empty);
+                const IntervalList shift = rota_shift(plan, i, person, staff, empty);
                 if (shift.count == 0)
                         continue;
                 list.items = arena_grow(arena, list.items, list.count, &capacity, sizeof(OnDuty));
