@@ -13,7 +13,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 PROGRAMS = ("build/scenario", "build/player", "build/closedloopctl", "build/tests/statements")
 # The last commit of the last finished piece of work. intended.py lists the intended differences from it.
-BASELINE = "a6c7d21c"
+BASELINE = "16ace8fc"
 
 
 class CannotCompare(Exception):
