@@ -8,6 +8,7 @@ import re
 import signal
 import sqlite3
 import subprocess
+import sys
 import time
 from contextlib import closing
 
@@ -59,8 +60,8 @@ def measure_idle(b: Bench) -> Pair:
 def measure_mixed(b: Bench) -> Pair:
     """The memory soak test, which makes a reload, an audit and a backup every few seconds. Its exit code is ignored, because
     a missed budget is a result."""
-    done = subprocess.run(["taskset", "-c", f"{CPU_OTHERS},{CPU_MEASURED}", ROOT / "tests/system/soak-memory", "--minutes",
-                           str(MIXED_MINUTES / b.divisor)], stdout=subprocess.PIPE, text=True, check=False,
+    done = subprocess.run(["taskset", "-c", f"{CPU_OTHERS},{CPU_MEASURED}", sys.executable, ROOT / "tests/system/soak-memory",
+                           "--minutes", str(MIXED_MINUTES / b.divisor)], stdout=subprocess.PIPE, text=True, check=False,
                           env=os.environ | {"KAFKA_DIR": str(b.kafka.folder), "CLOSEDLOOPD": str(DAEMON)})
     found = re.search(r"([\d.]+), ([\d.]+) MiB by quarter.* at most ([\d.]+)", done.stdout)
     if not found:
