@@ -35,6 +35,7 @@ LOOK_SECONDS = 10
 HANDS = 24                              # threads that look for them
 READS = (("cases", "--limit", 1000), ("cases", "--territory", "nowhere"), ("why", SEED // 2), ("when", SEED // 3), ("deliveries", "--failed"))
 POLLS = (("cases", "--overdue"), ("cases", "--territory", "nowhere"), ("deliveries",), ("status",))
+LOG_TOO_LARGE = "the write-ahead log exceeds 1 GiB"     # a documented limit, which this load can reach
 
 
 def read_during_backup(daemon: Running, repeated: tuple[tuple, ...], figures: Figures) -> None:
@@ -52,11 +53,20 @@ def read_during_backup(daemon: Running, repeated: tuple[tuple, ...], figures: Fi
                     say(f"{' '.join(map(str, words))}: {error}")
                     figures.add(timeouts=1)
 
-    figures.add(timeouts=0)
+    def back_up() -> None:
+        copy = daemon.folder / f"copy-{time.monotonic_ns()}.db"
+        done = subprocess.run([CTL, "-s", daemon.client.socket, "backup", copy], capture_output=True, text=True, check=False)
+        if done.returncode == 0:
+            return
+        if LOG_TOO_LARGE not in done.stderr:
+            raise RuntimeError(done.stderr)
+        say(done.stderr.strip())
+        figures.add(abandoned_backups=1)
+
+    figures.add(timeouts=0, abandoned_backups=0)
     until = time.monotonic() + LOAD_SECONDS
     with ThreadPoolExecutor(3) as pool:
-        backup = pool.submit(subprocess.run, [CTL, "-s", daemon.client.socket, "backup", daemon.folder / f"copy-{time.monotonic_ns()}.db"],
-                             stdout=subprocess.DEVNULL, check=True)
+        backup = pool.submit(back_up)
         for client in backup, pool.submit(ask), pool.submit(ask):
             client.result()
 

@@ -194,6 +194,8 @@ def alert_rows(pair: Pair, what: str = "- alert p99 meanwhile") -> Iterator[Row]
     yield Row("- slowest alert of all rounds, ms", max(pair[0].values["slowest"]), max(pair[1].values["slowest"]))
     if timeouts := pair[1].values.get("timeouts"):
         yield Row("- commands that timed out in all rounds", None, sum(timeouts))
+    if abandoned := pair[1].values.get("abandoned_backups"):
+        yield Row("- backups that gave up at 1 GiB of log in all rounds", None, sum(abandoned))
 
 
 def named(found: dict[str, Pair], part: str) -> dict[int, Pair]:
