@@ -54,6 +54,13 @@ def templates_write(folder: Path, submitted: str = "#" * 16, territory: str = ""
     return paths
 
 
+def ladder_with_reminder(after: str) -> tuple[dict, ...]:
+    """The usual escalation steps, with the reminder at another time."""
+    return ({"after": "0 minutes", "tell": ["owner"], "message": "alert", "at": "any time"},
+            {"after": after, "tell": ["owner"], "message": "reminder", "at": "any time"},
+            {"after": "window", "tell": ["manager"], "message": "window-missed", "at": "any time", "repeat": "1 day"})
+
+
 class Bench:
     """What all measurements have in common."""
 

@@ -20,7 +20,7 @@ from harness.core import (
     write_config,
 )
 
-from .context import IN_FLIGHT, Bench, templates_write
+from .context import IN_FLIGHT, Bench, ladder_with_reminder, templates_write
 from .datasets import seeded, store_grow
 from .figures import Figures, Pair, add_cost, posts_check, say
 from .group import Group
@@ -104,10 +104,7 @@ def measure_rungs(b: Bench) -> Pair:
     topic = b.topic("rungs", cases, every=1)
     templates_write(b.folder)
     b.sink.ask("report")
-    daemon = b.daemon(topic, least_notice="0 minutes", ladder=(
-        {"after": "0 minutes", "tell": ["owner"], "message": "alert", "at": "any time"},
-        {"after": f"{RUNGS_AFTER} seconds", "tell": ["owner"], "message": "reminder", "at": "any time"},
-        {"after": "window", "tell": ["manager"], "message": "window-missed", "at": "any time", "repeat": "1 day"}))
+    daemon = b.daemon(topic, least_notice="0 minutes", ladder=ladder_with_reminder(f"{RUNGS_AFTER} seconds"))
     eventually(lambda: daemon.accepted() == cases, "all are told", WAIT_SECONDS_MAX)
     if time.time() > due_at - 1:
         raise RuntimeError(f"{cases:,} cases were not open within {RUNGS_AFTER} s")
