@@ -8,7 +8,7 @@ from harness.core import (
     eventually,
 )
 
-from .context import Bench, Running, templates_write
+from .context import Bench, Running, ladder_with_reminder, templates_write
 from .datasets import SEED
 from .figures import Figures, Pair, posts_check, say
 from .group import Group
@@ -17,6 +17,7 @@ from .processes import WAIT_SECONDS_MAX, reached
 from .queries import report_seconds
 
 LEASE_SECONDS = 10                      # the default of store.lease
+REMINDER_MINUTES = 370                  # responses that are whole hours old would alert the operators to a wrong time zone
 
 
 def measure_instances(b: Bench) -> dict[str, Pair]:
@@ -67,7 +68,7 @@ def measure_due(b: Bench) -> Pair:
     """A tenth of all open cases were answered in one moment, so their reminders are due in one moment, too."""
     copies, ours = 100 // b.divisor, Figures()
     rungs = copies * SEED
-    with Group(b, least_notice="0 minutes") as group:
+    with Group(b, least_notice="0 minutes", ladder=ladder_with_reminder(f"{REMINDER_MINUTES} minutes")) as group:
         group.resize(1)
         group.burst(SEED)
         group.resize(0)
@@ -77,7 +78,7 @@ def measure_due(b: Bench) -> Pair:
         group.resize(3)
         eventually(group.is_calm, "they have looked at the open cases", 3 * WAIT_SECONDS_MAX)
         due_at = int(time.time() + copy_seconds / 2 + 10)
-        templates_write(b.folder, str(due_at - 6 * 3600))
+        templates_write(b.folder, str(due_at - REMINDER_MINUTES * 60))
         group.burst(SEED)
         templates_write(b.folder)
         group.copy(9 * rungs, copies - 1)
