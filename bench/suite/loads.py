@@ -6,7 +6,6 @@ import http.client
 import itertools
 import os
 import re
-import subprocess
 import threading
 import time
 from collections.abc import Callable
@@ -16,7 +15,6 @@ from typing import Self
 from uuid import UUID
 
 from harness.core import (
-    CTL,
     CtlError,
     eventually,
 )
@@ -54,14 +52,13 @@ def read_during_backup(daemon: Running, repeated: tuple[tuple, ...], figures: Fi
                     figures.add(timeouts=1)
 
     def back_up() -> None:
-        copy = daemon.folder / f"copy-{time.monotonic_ns()}.db"
-        done = subprocess.run([CTL, "-s", daemon.client.socket, "backup", copy], capture_output=True, text=True, check=False)
-        if done.returncode == 0:
-            return
-        if LOG_TOO_LARGE not in done.stderr:
-            raise RuntimeError(done.stderr)
-        say(done.stderr.strip())
-        figures.add(abandoned_backups=1)
+        try:
+            daemon.client.ctl("backup", daemon.folder / f"copy-{time.monotonic_ns()}.db")
+        except CtlError as error:
+            if LOG_TOO_LARGE not in str(error):
+                raise
+            say(str(error))
+            figures.add(abandoned_backups=1)
 
     figures.add(timeouts=0, abandoned_backups=0)
     until = time.monotonic() + LOAD_SECONDS
